@@ -9,7 +9,7 @@ const EVENTS: MonitoredCluster = {
   name: 'events',
   namespaceName: 'orders',
   claimPrefix: 'data-events-',
-  components: ['controller', 'broker'].map((component) => ({ component, replicas: 3, durable: true })),
+  components: ['controller', 'broker'].map((component) => ({ component, replicas: 3, persistent: true })),
 };
 
 export function held(seconds: number): string {

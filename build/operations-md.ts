@@ -25,11 +25,11 @@ export function cluster(): KafkaCluster {
   });
 }
 
-const { components, budgets } = cluster().plan;
-const [atMost] = new Set(budgets.map(({ maxUnavailable }) => maxUnavailable));
-const stop = (name: string) => components.find((component) => component.name === name)!.farewell!;
-const waits = `${stop('broker').waitSeconds} s for a broker, ${stop('controller').waitSeconds} s for a controller`;
-const grace = `${stop('broker').graceSeconds} s and ${stop('controller').graceSeconds} s`;
+const { components, pdbs } = cluster().plan;
+const [atMost] = new Set(pdbs.map(({ maxUnavailable }) => maxUnavailable));
+const stop = (name: string) => components.find((component) => component.name === name)!.termination!;
+const waits = `${stop('broker').preStopSeconds} s for a broker, ${stop('controller').preStopSeconds} s for a controller`;
+const grace = `${stop('broker').gracePeriodSeconds} s and ${stop('controller').gracePeriodSeconds} s`;
 
 const WAY_BACK = ['KafkaUnderReplicated', 'KafkaBrokersFenced', 'KafkaMembersSilent'];
 const VOLUMES = ['KafkaVolumeFillingUp', 'KafkaVolumeFull'];

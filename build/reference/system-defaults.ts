@@ -49,7 +49,7 @@ function resourcesOf({ plan: { components, endpoints } }: DataCluster): string {
 
 function guaranteesOf({
   plan: {
-    promise: { survives, keepsAcknowledgedWrites, servesDuringMaintenance },
+    guarantees: { survives, keepsAcknowledgedWrites, servesDuringMaintenance },
   },
 }: DataCluster): string {
   return `\`{ survives: Failure.${survives.toUpperCase()}, keepsAcknowledgedWrites: ${keepsAcknowledgedWrites}, servesDuringMaintenance: ${servesDuringMaintenance} }\``;

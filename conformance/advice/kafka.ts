@@ -4,7 +4,7 @@ import { Kafka } from './kafka-cluster';
 import { KAFKA_VERSION } from './kafka-programs';
 import { Action, follow, IGNORE_PLACEMENT, job, printedAdvice, statefulSet } from './printed';
 import { waitFor } from './processes';
-import { expected } from '../harness/promises/broken';
+import { expected } from '../harness/guarantees/broken';
 import { Figures } from '../harness/record';
 
 const RECORDS = 100;

@@ -5,7 +5,7 @@ import { Machine, output, waitFor } from './processes';
 import { UNPRIVILEGED } from '../grant-histories/postgresql';
 import { LOOPBACK } from '../grant-histories/stage';
 import { freePort, installDatabases } from '../harness/local-servers';
-import { expected } from '../harness/promises/broken';
+import { expected } from '../harness/guarantees/broken';
 import { Figures } from '../harness/record';
 
 type Settings = Readonly<Record<string, string>>;

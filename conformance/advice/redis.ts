@@ -5,7 +5,7 @@ import { Machine, output, waitFor } from './processes';
 import { EventName } from '../../src/cli/model/report';
 import { LOOPBACK } from '../grant-histories/stage';
 import { freePort } from '../harness/local-servers';
-import { expected } from '../harness/promises/broken';
+import { expected } from '../harness/guarantees/broken';
 import { Figures } from '../harness/record';
 
 export interface RedisSetup {

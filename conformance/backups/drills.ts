@@ -4,7 +4,7 @@ import { join } from 'path';
 import { Declaration } from './declaration';
 import { BackupWorld, PATIENCE_SECONDS } from './world';
 import { volumeFolder } from '../harness/cluster/volumes';
-import { expected } from '../harness/promises/broken';
+import { expected } from '../harness/guarantees/broken';
 import { Figures } from '../harness/record';
 import { Prometheus } from '../harness/watching/prometheus';
 

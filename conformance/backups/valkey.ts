@@ -6,7 +6,7 @@ import { backdate, backupsIn, damage, drillFails, drillIsIsolated, drillPasses, 
 import { BackupWorld } from './world';
 import { condition, isReady } from '../harness/kubernetes/status';
 import { loseClaim, loseObjects } from '../harness/lost-cluster';
-import { expected } from '../harness/promises/broken';
+import { expected } from '../harness/guarantees/broken';
 import { Figures, recorder, seconds } from '../harness/record';
 
 const KEYS = 20000;

@@ -1,6 +1,6 @@
 // Replaces the CA of a cluster as the manual says, and tries an old key before and after the last phase.
 import { Runbook, Step } from './runbook';
-import { expected } from '../harness/promises/broken';
+import { expected } from '../harness/guarantees/broken';
 import { Figures, secondsSince } from '../harness/record';
 
 /**

@@ -6,7 +6,7 @@ import { KubeObject } from '../harness/kubernetes/api';
 import { namespaceOf, removeAtOnce } from '../harness/kubernetes/namespace';
 import { isReady } from '../harness/kubernetes/status';
 import { poll } from '../harness/poll';
-import { expected } from '../harness/promises/broken';
+import { expected } from '../harness/guarantees/broken';
 import { Figures, seconds } from '../harness/record';
 
 const PATIENCE_SECONDS = 240;

@@ -5,7 +5,7 @@ import { Expected, Order, Told } from './told';
 import { Api, KubeObject } from '../harness/kubernetes/api';
 import { namespaceOf } from '../harness/kubernetes/namespace';
 import { condition } from '../harness/kubernetes/status';
-import { Broken } from '../harness/promises/broken';
+import { Broken } from '../harness/guarantees/broken';
 
 /** A time limit that no step needs. */
 export const PATIENCE_SECONDS = 90;

@@ -5,7 +5,7 @@ import { FAULTS, Level, RESOURCES, Step, User } from './history';
 import { Outcome, Stage } from './stage';
 import { KubeObject } from '../harness/kubernetes/api';
 import { ListedRight, listedRights } from '../harness/listed-rights';
-import { expected } from '../harness/promises/broken';
+import { expected } from '../harness/guarantees/broken';
 import { Figures } from '../harness/record';
 
 export interface Login {

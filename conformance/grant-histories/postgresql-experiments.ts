@@ -5,7 +5,7 @@ import { Level, RESOURCES, Step, User } from './history';
 import { Postgres } from './postgresql';
 import { Outcome } from './stage';
 import { poll } from '../harness/poll';
-import { expected } from '../harness/promises/broken';
+import { expected } from '../harness/guarantees/broken';
 import { Figures } from '../harness/record';
 import { CloudNativePg } from 'cdk8s-data';
 

@@ -4,7 +4,7 @@ import { join } from 'path';
 import { CACHE_MEBIBYTES, declareValkeyCache } from './declaration';
 import { LOOPBACK, run, Stage } from './stage';
 import { derivedPassword, Valkey } from './valkey';
-import { expected } from '../harness/promises/broken';
+import { expected } from '../harness/guarantees/broken';
 import { Figures } from '../harness/record';
 import { Crowd } from '../load/crowd';
 import { Connection } from '../systems/valkey/connection';

@@ -1,7 +1,7 @@
 // Whether a user with patterns can learn the name of another key or channel, with any command of the server.
 import { declareValkeyUsers } from './declaration';
 import { Valkey } from './valkey';
-import { expected } from '../harness/promises/broken';
+import { expected } from '../harness/guarantees/broken';
 import { Figures } from '../harness/record';
 import { Connection, Refused, Reply } from '../systems/valkey/connection';
 

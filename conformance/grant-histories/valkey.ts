@@ -7,7 +7,7 @@ import { RESOURCES, Step } from './history';
 import { LOOPBACK, Outcome, run, Stage } from './stage';
 import { KubeObject } from '../harness/kubernetes/api';
 import { condaPrefix, freePort } from '../harness/local-servers';
-import { expected } from '../harness/promises/broken';
+import { expected } from '../harness/guarantees/broken';
 import { Figures } from '../harness/record';
 import { Connection, Refused } from '../systems/valkey/connection';
 

@@ -9,7 +9,7 @@ import { BlockedWritesWatch, deepStatus, reportedHealthy } from './status';
 import { Installation, Member, Target, Writes } from './target';
 import { LocalCluster } from '../harness/cluster/cluster';
 import { removeDisks, useDisks } from '../harness/cluster/disks';
-import { Broken, expected } from '../harness/promises/broken';
+import { Broken, expected } from '../harness/guarantees/broken';
 import { Figures, secondsSince } from '../harness/record';
 
 /** The time before the end of the faults in which writes show that the system has recovered despite them. */

@@ -5,7 +5,7 @@ import { Installation, Member, Target, Writes } from './target';
 import { LocalCluster } from '../harness/cluster/cluster';
 import { KubeObject } from '../harness/kubernetes/api';
 import { containerId, isReady } from '../harness/kubernetes/status';
-import { Broken, expected } from '../harness/promises/broken';
+import { Broken, expected } from '../harness/guarantees/broken';
 import { Figures, seconds, secondsSince } from '../harness/record';
 import { alertNamed, Moment, onlyAlerts, Rules, summaryOf, tryAlerts } from '../harness/watching/promtool';
 import { recordedSeries, Sample } from '../harness/watching/scraped';

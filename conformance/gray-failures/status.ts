@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'timers/promises';
 import { Writes } from './target';
 import { Access, status } from '../harness/commands';
 import { poll } from '../harness/poll';
-import { Broken } from '../harness/promises/broken';
+import { Broken } from '../harness/guarantees/broken';
 
 /** Less than a minute, so that the faults that come alone and last a minute are checked before they end. */
 const BLOCKED_SECONDS = 50;

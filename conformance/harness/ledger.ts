@@ -1,5 +1,5 @@
 // The output of the witness: each acknowledged row and each error, with its time. It judges a database by them.
-import { Broken } from './promises/broken';
+import { Broken } from './guarantees/broken';
 
 export class Ledger {
   /** `at` is in milliseconds since 1970. */

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'fs';
 import { tmpdir } from 'os';
 import { join } from 'path';
 import { KubeObject } from './kubernetes/api';
-import { expected } from './promises/broken';
+import { expected } from './guarantees/broken';
 import { run } from '../../src/cli/access/cli';
 
 /** An entry of `rights` in the command's JSON. */

@@ -9,8 +9,8 @@ import { namespaceOf, removeAtOnce } from '../harness/kubernetes/namespace';
 import { rolledOut, rolloutRestart } from '../harness/kubernetes/rollout';
 import { isReady } from '../harness/kubernetes/status';
 import { poll } from '../harness/poll';
-import { expected } from '../harness/promises/broken';
-import { onlyGrantedPodsConnect } from '../harness/promises/stranger';
+import { expected } from '../harness/guarantees/broken';
+import { onlyGrantedPodsConnect } from '../harness/guarantees/stranger';
 import { Figures, seconds } from '../harness/record';
 
 /** The name of the example, and its namespace. */

@@ -2,7 +2,7 @@
 import { Customer } from './customer';
 import { SPECIAL_PASSWORD, World } from './world';
 import { containerId } from '../harness/kubernetes/status';
-import { expected } from '../harness/promises/broken';
+import { expected } from '../harness/guarantees/broken';
 import { Figures, seconds } from '../harness/record';
 
 const CLIENTS = ['web', 'worker', 'mailer', 'news'];

@@ -3,7 +3,7 @@ import { useApplications } from './applications';
 import { Customer } from './customer';
 import { commandsOf, PROGRAMS, Project, STEPS } from './guide';
 import { World } from './world';
-import { Broken, expected } from '../harness/promises/broken';
+import { Broken, expected } from '../harness/guarantees/broken';
 import { Figures, seconds } from '../harness/record';
 
 /** Runs the commands of a step of the guide, and returns their output. */

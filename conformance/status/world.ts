@@ -7,7 +7,7 @@ import { Access, preflight, status } from '../harness/commands';
 import { KubeObject } from '../harness/kubernetes/api';
 import { namespaceOf, removeAtOnce } from '../harness/kubernetes/namespace';
 import { poll } from '../harness/poll';
-import { expected } from '../harness/promises/broken';
+import { expected } from '../harness/guarantees/broken';
 import { seconds } from '../harness/record';
 
 export const PATIENCE_SECONDS = 300;

@@ -7,8 +7,8 @@ import { API_SERVICE, HOST } from '../harness/cluster/network';
 import { PodNetwork } from '../harness/cluster/pod-network';
 import { KubeObject } from '../harness/kubernetes/api';
 import { isReady } from '../harness/kubernetes/status';
-import { expected } from '../harness/promises/broken';
-import { Access, onlyGrantedPodsConnect } from '../harness/promises/stranger';
+import { expected } from '../harness/guarantees/broken';
+import { Access, onlyGrantedPodsConnect } from '../harness/guarantees/stranger';
 import { Figures } from '../harness/record';
 import { PAUSE_IMAGE } from '../images/pause';
 

@@ -3,7 +3,7 @@ import * as fs from 'fs';
 import * as path from 'path';
 import { declare, declareTrainingOn, NAMESPACE, PROFILES } from './declaration';
 import { StrictWorld } from './world';
-import { expected } from '../harness/promises/broken';
+import { expected } from '../harness/guarantees/broken';
 import { Figures, seconds } from '../harness/record';
 import { Customer } from '../shop/customer';
 import { attempt } from '../systems/cassandra/client';

@@ -10,7 +10,7 @@ import { Api, KubeObject } from '../harness/kubernetes/api';
 import { namespaceOf, removeAtOnce } from '../harness/kubernetes/namespace';
 import { condition } from '../harness/kubernetes/status';
 import { installObjectStore } from '../harness/object-store';
-import { Broken } from '../harness/promises/broken';
+import { Broken } from '../harness/guarantees/broken';
 import { PATIENCE_SECONDS, World } from '../shop/world';
 
 /** The Secrets of the store that its clients need. */

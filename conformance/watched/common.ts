@@ -7,8 +7,8 @@ import { PATIENCE_SECONDS, WatchedWorld } from './world';
 import { PodNetwork } from '../harness/cluster/pod-network';
 import { KubeObject } from '../harness/kubernetes/api';
 import { namespaceOf } from '../harness/kubernetes/namespace';
-import { expected } from '../harness/promises/broken';
-import { Stranger } from '../harness/promises/stranger';
+import { expected } from '../harness/guarantees/broken';
+import { Stranger } from '../harness/guarantees/stranger';
 import { Figures, seconds } from '../harness/record';
 import { alertsIn, rulesIn } from '../harness/watching/promtool';
 

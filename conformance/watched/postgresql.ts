@@ -4,7 +4,7 @@ import { MAX_CONNECTIONS, USER } from './declaration';
 import { WatchedWorld } from './world';
 import { Disk } from '../harness/cluster/disks';
 import { containerId } from '../harness/kubernetes/status';
-import { expected } from '../harness/promises/broken';
+import { expected } from '../harness/guarantees/broken';
 import { Figures } from '../harness/record';
 
 const EXPORTER = { role: 'cdk8s_data_metrics', secret: 'db-metrics-login' };

@@ -5,7 +5,7 @@ import { WatchedWorld } from './world';
 import { FAULTS } from '../gray-failures/faults';
 import { KubeObject } from '../harness/kubernetes/api';
 import { isReady } from '../harness/kubernetes/status';
-import { expected } from '../harness/promises/broken';
+import { expected } from '../harness/guarantees/broken';
 import { Figures } from '../harness/record';
 import { Connection, Login, Reply } from '../systems/valkey/connection';
 

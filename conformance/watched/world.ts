@@ -8,7 +8,7 @@ import { namespaceOf, removeAtOnce } from '../harness/kubernetes/namespace';
 import { condition, isReady } from '../harness/kubernetes/status';
 import { installObjectStore } from '../harness/object-store';
 import { poll } from '../harness/poll';
-import { Broken, expected } from '../harness/promises/broken';
+import { Broken, expected } from '../harness/guarantees/broken';
 import { Prometheus } from '../harness/watching/prometheus';
 import { ActiveAlert } from '../harness/watching/prometheus-api';
 import { forPrometheusOperator } from '../harness/watching/scraped';

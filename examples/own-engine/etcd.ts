@@ -1,7 +1,7 @@
 import {
   Audience,
   CertificatePlan,
-  ComponentLife,
+  ComponentKind,
   ComponentPlan,
   Credentials,
   Domain,
@@ -12,9 +12,9 @@ import {
   LossEffect,
   PlacementPlan,
   PlanRequest,
-  RoleTold,
+  MemberSelection,
   Takeover,
-  UpdateOrder,
+  UpdateStrategy,
   WorkloadPlan,
 } from 'cdk8s-data';
 
@@ -28,25 +28,25 @@ export class Etcd implements IDataEngine {
   constructor(private readonly version: string) {}
 
   public plan(request: PlanRequest): WorkloadPlan {
-    const { name, namespaceName, promise, site, acceptedRisks, replicas } = request;
+    const { name, namespaceName, guarantees, site, acceptedRisks, replicas } = request;
     return {
       name,
       namespaceName,
-      promise,
+      guarantees,
       site,
       acceptedRisks,
       system: 'etcd',
       version: this.version,
       components: [members(request, `gcr.io/etcd-development/etcd:v${this.version}`)],
       groups: [raft(replicas)],
-      budgets: replicas > 1 ? [{ components: [MEMBER], maxUnavailable: 1 }] : [],
+      pdbs: replicas > 1 ? [{ components: [MEMBER], maxUnavailable: 1 }] : [],
       endpoints: [
         {
           name: 'client',
           component: MEMBER,
           port: 'client',
           role: EndpointRole.ANY,
-          told: RoleTold.ALL,
+          selectedBy: MemberSelection.ALL,
           encrypted: true,
           credentials: Credentials.CERTIFICATE,
         },
@@ -63,11 +63,11 @@ function members(request: PlanRequest, image: string): ComponentPlan {
   const { replicas, resources, storage } = request;
   return {
     name: MEMBER,
-    life: ComponentLife.MEMBER,
+    kind: ComponentKind.STATEFUL_SET,
     replicas,
     image,
     withoutShell: true,
-    user: 1000,
+    runAsUser: 1000,
     command: command(request),
     namePlaceholder: POD,
     // Without a CPU request, a member on a busy node misses heartbeats, and the others elect a new leader.
@@ -77,16 +77,16 @@ function members(request: PlanRequest, image: string): ComponentPlan {
       memoryBytes: resources.memoryBytes ?? 1024 ** 3,
     },
     ports: [
-      { name: 'client', number: PORTS.client, audience: Audience.CLIENTS },
-      { name: 'peer', number: PORTS.peer, audience: Audience.PEERS, peers: [MEMBER] },
-      { name: 'health', number: PORTS.health, audience: Audience.MONITORING },
+      { name: 'client', containerPort: PORTS.client, audience: Audience.CLIENTS },
+      { name: 'peer', containerPort: PORTS.peer, audience: Audience.PEERS, peers: [MEMBER] },
+      { name: 'health', containerPort: PORTS.health, audience: Audience.MONITORING },
     ],
     volumes: [{ name: 'data', path: '/data', ...storage }],
     secrets: [{ name: 'tls', secretName: certificate(request).secretName, path: '/tls' }],
     // The readiness probe needs a quorum, so a rolling restart waits until the member has rejoined.
-    gate: { command: [], http: { port: 'health', path: '/readyz' }, everySeconds: 5, timeoutSeconds: 5 },
-    farewell: { waitSeconds: 0, stopSeconds: 30, graceSeconds: 30 },
-    update: { order: UpdateOrder.SERIAL, settleSeconds: 5 },
+    readinessProbe: { command: [], httpGet: { port: 'health', path: '/readyz' }, periodSeconds: 5, timeoutSeconds: 5 },
+    termination: { preStopSeconds: 0, stopSeconds: 30, gracePeriodSeconds: 30 },
+    update: { strategy: UpdateStrategy.ROLLING_UPDATE, minReadySeconds: 5 },
     placement: placement(request),
     fullCopies: true,
     // etcd reads the list of members only with an empty volume, so `cdk8s-data check` must stop a change.
@@ -134,11 +134,11 @@ function domainOf({ namespaceName, site }: PlanRequest): string {
 }
 
 /** Step 2: one member on each node, and an equal share in each zone. Both are required only if the guarantees need them. */
-function placement({ promise, replicas, site }: PlanRequest): PlacementPlan[] {
-  const overNodes = { over: Domain.HOST, atMost: 1, hard: promise.survives !== Failure.NONE };
+function placement({ guarantees, replicas, site }: PlanRequest): PlacementPlan[] {
+  const overNodes = { domain: Domain.HOST, maxPods: 1, required: guarantees.survives !== Failure.NONE };
   if (site.zones.length < 2) return [overNodes];
   const share = Math.ceil(replicas / site.zones.length);
-  return [overNodes, { over: Domain.ZONE, atMost: share, hard: promise.survives === Failure.ZONE }];
+  return [overNodes, { domain: Domain.ZONE, maxPods: share, required: guarantees.survives === Failure.ZONE }];
 }
 
 /** Step 3: how the data is replicated. The rules, `survives` and `check` rely on it. */

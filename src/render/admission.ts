@@ -2,7 +2,7 @@ import { nodeDiskVolumeBytes } from './builtin/pods/limits';
 import { hasAntiAffinity } from './builtin/pods/placement';
 import { Problem } from '../core/guarantees/message';
 import { formatMiBOrGiB as inWords } from '../core/guarantees/words';
-import { ComponentLife, ComponentPlan, WorkloadPlan } from '../core/plan';
+import { ComponentKind, ComponentPlan, WorkloadPlan } from '../core/plan';
 
 /* The demands of a managed platform on the sizes of pods. They apply to built-in objects and to operators. */
 
@@ -14,10 +14,10 @@ const COMPUTE_CLASS = 'cloud.google.com/compute-class';
  * add anti-affinity to all members themselves.
  */
 export function withPlatformMinCpu(plan: WorkloadPlan, hasOperator: boolean): WorkloadPlan {
-  const minCpuMillis = plan.site.admission?.leastApartCpuMillis;
+  const minCpuMillis = plan.site.admission?.minAntiAffinityCpuMillis;
   if (minCpuMillis === undefined) return plan;
   const needsMinCpu = (component: ComponentPlan) =>
-    hasAntiAffinity(component) || (hasOperator && component.life === ComponentLife.MEMBER);
+    hasAntiAffinity(component) || (hasOperator && component.kind === ComponentKind.STATEFUL_SET);
   return {
     ...plan,
     components: plan.components.map((component) =>
@@ -28,8 +28,8 @@ export function withPlatformMinCpu(plan: WorkloadPlan, hasOperator: boolean): Wo
 
 /** Raises the CPU of the main container until all containers of the pod together request the minimum. */
 function withMinCpuRequest(minCpuMillis: number, component: ComponentPlan): ComponentPlan {
-  const { resources, companions = [] } = component;
-  const cpuMillis = companions.reduce((rest, companion) => rest - (companion.cpuMillis ?? 0), minCpuMillis);
+  const { resources, sidecars = [] } = component;
+  const cpuMillis = sidecars.reduce((rest, sidecar) => rest - (sidecar.cpuMillis ?? 0), minCpuMillis);
   if ((resources.cpuMillis ?? resources.cpuLimitMillis ?? 0) >= cpuMillis) return component;
   const cpuLimitMillis = resources.cpuLimitMillis && Math.max(resources.cpuLimitMillis, cpuMillis);
   return { ...component, resources: { ...resources, cpuMillis, cpuLimitMillis } };
@@ -52,16 +52,18 @@ function ephemeralStorageWarnings(
   { site: { admission } }: WorkloadPlan,
   component: ComponentPlan,
 ): Omit<Problem, 'path'>[] {
-  const { name, companions = [], temporaryBytes = 0, resources } = component;
-  if (admission?.mostDiskBytes === undefined || resources.devices) return [];
+  const { name, sidecars = [], temporaryBytes = 0, resources } = component;
+  if (admission?.maxEphemeralStorageBytes === undefined || resources.extendedResources) return [];
   const requestedBytes =
-    (admission.limits?.diskBytes ?? 0) * (1 + companions.length) + nodeDiskVolumeBytes(component) + temporaryBytes;
-  return requestedBytes <= admission.mostDiskBytes
+    (admission.limits?.ephemeralStorageBytes ?? 0) * (1 + sidecars.length) +
+    nodeDiskVolumeBytes(component) +
+    temporaryBytes;
+  return requestedBytes <= admission.maxEphemeralStorageBytes
     ? []
     : [
         {
           what: `ephemeral storage of ${name}`,
-          problem: `the pods request ${inWords(requestedBytes)}, and the platform rejects more than ${inWords(admission.mostDiskBytes)}`,
+          problem: `the pods request ${inWords(requestedBytes)}, and the platform rejects more than ${inWords(admission.maxEphemeralStorageBytes)}`,
           change: `declare less, keep the data on a persistent volume, or select larger machines with '${COMPUTE_CLASS}' in pods.nodeSelector`,
         },
       ];
@@ -69,11 +71,13 @@ function ephemeralStorageWarnings(
 
 function acceleratorModelWarnings(
   { site }: WorkloadPlan,
-  { name, resources: { devices = {} }, pod }: ComponentPlan,
+  { name, resources: { extendedResources = {} }, pod }: ComponentPlan,
 ): Omit<Problem, 'path'>[] {
   if (!site.admission?.needsAcceleratorModel) return [];
   return (site.accelerators ?? [])
-    .filter(({ resource, modelLabel }) => resource in devices && pod?.nodeSelector?.[modelLabel!] === undefined)
+    .filter(
+      ({ resource, modelLabel }) => resource in extendedResources && pod?.nodeSelector?.[modelLabel!] === undefined,
+    )
     .map(({ resource }) => ({
       what: `accelerators of ${name}`,
       problem: `the platform rejects pods that request ${resource} without its model`,

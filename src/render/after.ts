@@ -72,7 +72,7 @@ export function afterPlan(
       change: 'declare both jobs in the same namespace',
     });
   }
-  const finish = plan.components.find((component) => component.finish)?.finish;
+  const finish = plan.components.find((component) => component.job)?.job;
   if (finish?.schedule) {
     refuse({
       ...location,

@@ -23,7 +23,7 @@ import {
   ConflictPlan,
   ContentPlan,
   MechanismPlan,
-  PodPlan,
+  PodOptions,
   PrincipalPlan,
   SecretMountPlan,
   SitePlan,
@@ -67,7 +67,7 @@ export class PlannedWorkload {
     declared: WorkloadPlan,
     private readonly renderer: Renderer,
     naming: Naming,
-    private readonly pods?: PodPlan,
+    private readonly pods?: PodOptions,
     private readonly declaration: Declaration = fixedDeclaration(declared),
   ) {
     const base = (this.basePlan = this.withPlatformAndPods(declared));
@@ -201,7 +201,7 @@ export class PlannedWorkload {
   private completeDeclaration({ tasks, principals }: WorkloadPlan): Declaration {
     const plan = (request: unknown) => {
       const edited = this.withPlatformAndPods(this.declaration.plan(request));
-      const conflicts = [...edited.conflicts, ...remainingConflicts(this.conflicts, edited.promise)];
+      const conflicts = [...edited.conflicts, ...remainingConflicts(this.conflicts, edited.guarantees)];
       return { ...edited, tasks, principals, conflicts };
     };
     return { ...this.declaration, plan, check: (edited) => this.checkOperatorAccepts(edited) };

@@ -2,7 +2,7 @@ import { refuse, createWarnOnce } from '../core/guarantees/message';
 import { refuseUnlessAccepted } from '../core/guarantees/named-violations';
 import { Rule } from '../core/guarantees/rule';
 import type * as k8s from '../core/manifests/k8s';
-import { ComponentPlan, IdentityPlan, PodPlan, SitePlan, WorkloadPlan } from '../core/plan';
+import { ComponentPlan, CloudIdentity, PodOptions, SitePlan, WorkloadPlan } from '../core/plan';
 import { affinityPermits, findSelectedValues } from '../core/plan/node-labels';
 import { AZURE_CLIENT_ID, AZURE_POD_LABELS } from '../core/platform/azure-identity';
 import { suggestDeclaringVersion } from '../core/platform/kubernetes-version';
@@ -39,7 +39,7 @@ export function withPodOptions(path: string, plan: WorkloadPlan): WorkloadPlan {
  * Checks the additions to one kind of pods, after those of all sources were merged. @throws if the pods would be
  * invalid
  */
-export function checkPodOnSite(path: string, site: SitePlan, pod: PodPlan): void {
+export function checkPodOnSite(path: string, site: SitePlan, pod: PodOptions): void {
   checkSidecarsAreRegular(path, pod);
   checkSomeNodeMatches(path, site, pod);
   const native = pod.addedInitContainers?.find(isNativeSidecar);
@@ -65,7 +65,7 @@ export function checkPodOnSite(path: string, site: SitePlan, pod: PodPlan): void
   }
 }
 
-function checkSidecarsAreRegular(path: string, pod: PodPlan): void {
+function checkSidecarsAreRegular(path: string, pod: PodOptions): void {
   const sidecar = pod.sidecars?.find(isNativeSidecar);
   if (!sidecar) return;
   const problem = `${sidecar.name} has restartPolicy: 'Always', but here it is a regular container, which keeps a Job from ending`;
@@ -74,7 +74,7 @@ function checkSidecarsAreRegular(path: string, pod: PodPlan): void {
 
 function checkDataIsNotHidden(path: string, { volumes = [], pod }: ComponentPlan): void {
   const mounts: k8s.VolumeMount[] = pod?.addedVolumeMounts ?? [];
-  for (const volume of volumes.filter(({ durable }) => durable)) {
+  for (const volume of volumes.filter(({ persistent }) => persistent)) {
     for (const { name, mountPath } of mounts.filter((mount) => isBelowFolder(mount.mountPath, volume.path))) {
       refuseUnlessAccepted(Rule.DATA_INTEGRITY, `mount ${mountPath}`, {
         path,
@@ -97,7 +97,7 @@ function warnOfStoreIdentity(path: string, { identity, pod }: ComponentPlan, war
   });
 }
 
-function warnOfOtherCloud(path: string, site: SitePlan, { annotations = {} }: IdentityPlan, warn: Warn): void {
+function warnOfOtherCloud(path: string, site: SitePlan, { annotations = {} }: CloudIdentity, warn: Warn): void {
   const platformKeys = site.identityAnnotations ?? [];
   if (platformKeys.length === 0 || platformKeys.some((key) => key in annotations)) return;
   warn('identity/other-cloud', {
@@ -108,7 +108,7 @@ function warnOfOtherCloud(path: string, site: SitePlan, { annotations = {} }: Id
   });
 }
 
-function mergeIdentities(path: string, declared: IdentityPlan, storeIdentity: IdentityPlan = {}): IdentityPlan {
+function mergeIdentities(path: string, declared: CloudIdentity, storeIdentity: CloudIdentity = {}): CloudIdentity {
   const annotations = { ...storeIdentity.annotations, ...declared.annotations };
   for (const [key, value] of Object.entries(storeIdentity.annotations ?? {})) {
     if (annotations[key] === value) continue;
@@ -130,7 +130,7 @@ function mergeIdentities(path: string, declared: IdentityPlan, storeIdentity: Id
 }
 
 /** Refuses a node affinity that contradicts itself, the node selector, or all zones of the platform. */
-function checkSomeNodeMatches(path: string, { zones, zoneLabel }: SitePlan, pod: PodPlan): void {
+function checkSomeNodeMatches(path: string, { zones, zoneLabel }: SitePlan, pod: PodOptions): void {
   for (const { key } of pod.nodeAffinity ?? []) {
     const reject = (reason: string) =>
       refuse({

@@ -12,12 +12,12 @@ export function queueLabels(path: string, { queue }: WorkloadPlan, kind: string)
     refuse({
       path,
       what: 'queue',
-      got: `${kind} in ${queue.name}, a queue of ${queue.keptBy}`,
-      expected: `a kind that ${queue.keptBy} can suspend: ${queue.kinds.join(', ') || 'none'}`,
+      got: `${kind} in ${queue.name}, a queue of ${queue.controller}`,
+      expected: `a kind that ${queue.controller} can suspend: ${queue.kinds.join(', ') || 'none'}`,
       change:
         enablingProp === undefined
           ? 'remove the queue, or use another controller'
-          : `write ${enablingProp} where ${queue.keptBy} is declared, or remove the queue`,
+          : `write ${enablingProp} where ${queue.controller} is declared, or remove the queue`,
     });
   }
   return queue.labels ?? {};

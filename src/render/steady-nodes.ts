@@ -4,8 +4,8 @@ import { ComponentPlan, Failure, WorkloadPlan } from '../core/plan';
 import { selectsSpotNodes, withDoNotDisrupt, spotSelectingProp } from '../core/props/nodes';
 
 /*
- * The option `steadyNodes` of a platform. A cloud reclaims several spot nodes at once and ignores disruption budgets,
- * while the guarantees count on one failure at a time. Karpenter's consolidation respects the budgets, so it only harms
+ * The option `steadyNodes` of a platform. A cloud reclaims several spot nodes at once and ignores PDBs,
+ * while the guarantees count on one failure at a time. Karpenter's consolidation respects the PDBs, so it only harms
  * pods that have none.
  * https://karpenter.sh/docs/concepts/disruption/
  */
@@ -29,14 +29,14 @@ export function withSteadyNodes(path: string, plan: WorkloadPlan): WorkloadPlan 
  * be lost at any time. Workers of streams and jobs have their state elsewhere.
  */
 function needsSteadyNodes(plan: WorkloadPlan, component: ComponentPlan): boolean {
-  const { promise } = plan;
+  const { guarantees } = plan;
   const { volumes = [] } = component;
   const hasGuarantees =
-    promise.survives !== Failure.NONE || promise.keepsAcknowledgedWrites || promise.servesDuringMaintenance;
-  return holdsData(plan, component) && (hasGuarantees || volumes.some(({ durable }) => durable));
+    guarantees.survives !== Failure.NONE || guarantees.keepsAcknowledgedWrites || guarantees.servesDuringMaintenance;
+  return holdsData(plan, component) && (hasGuarantees || volumes.some(({ persistent }) => persistent));
 }
 
-function steadyComponent(path: string, { site, budgets }: WorkloadPlan, component: ComponentPlan): ComponentPlan {
+function steadyComponent(path: string, { site, pdbs }: WorkloadPlan, component: ComponentPlan): ComponentPlan {
   const { name, replicas, pod } = component;
   if (selectsSpotNodes(site, pod)) {
     refuse({
@@ -46,6 +46,6 @@ function steadyComponent(path: string, { site, budgets }: WorkloadPlan, componen
       change: 'remove these labels, or give this construct a platform with steadyNodes: false',
     });
   }
-  const evictedInTurns = replicas > 1 && budgets.some(({ components }) => components.includes(name));
+  const evictedInTurns = replicas > 1 && pdbs.some(({ components }) => components.includes(name));
   return { ...component, steady: true, ...(!evictedInTurns && { pod: withDoNotDisrupt(pod) }) };
 }

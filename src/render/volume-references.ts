@@ -2,7 +2,7 @@ import { IConstruct } from 'constructs';
 import { formatMessage, formatProblemAndFix, warn, createWarnOnce } from '../core/guarantees/message';
 import type * as k8s from '../core/manifests/k8s';
 import { asItems } from '../core/manifests/value';
-import { PodPlan } from '../core/plan';
+import { PodOptions } from '../core/plan';
 
 /* Compares the mounts of pods with their volumes. This happens at synthesis, because grants and patches add both. */
 
@@ -31,7 +31,7 @@ export function readContainersAndVolumes(
 }
 
 /** Returns the containers that the user adds. */
-export function addedContainers(pod: PodPlan | undefined): k8s.Container[] {
+export function addedContainers(pod: PodOptions | undefined): k8s.Container[] {
   return [...asItems(pod?.addedInitContainers), ...asItems(pod?.sidecars)];
 }
 
@@ -73,7 +73,7 @@ function missingVolumeProblems({ owner, containers, volumes, isComplete }: PodVo
 }
 
 /** Returns a warning for each added volume that no container mounts. */
-export function unmountedVolumeWarnings(path: string, pods: PodPlan[]): string[] {
+export function unmountedVolumeWarnings(path: string, pods: PodOptions[]): string[] {
   const mounts = pods.flatMap((pod) => [
     ...asItems<k8s.VolumeMount>(pod.addedVolumeMounts),
     ...addedContainers(pod).flatMap(({ volumeMounts, volumeDevices }) => [

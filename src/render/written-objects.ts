@@ -150,7 +150,7 @@ export class WrittenObjects {
   }
 
   private describeBackups({ schedule, edit }: ScheduledWork) {
-    const { recoveryPointSeconds: rpo, recoveryTimeSeconds: rto } = this.plan.promise;
+    const { recoveryPointSeconds: rpo, recoveryTimeSeconds: rto } = this.plan.guarantees;
     if (!schedule) {
       const broken = [
         rpo === undefined ? [] : `recoveryPoint (RPO) of ${rpo} s`,

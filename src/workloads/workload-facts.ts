@@ -1,7 +1,7 @@
 import { IConstruct } from 'constructs';
 import { declaredContents } from './cluster/declared-contents';
 import { refuse } from '../core/guarantees/message';
-import { AcceptedRiskPlan, BackupPlan, Credentials, PromisePlan } from '../core/plan';
+import { AcceptedRisk, BackupPlan, Credentials, GuaranteeFacts } from '../core/plan';
 import { PlannedWorkload } from '../render/planned-workload';
 import { formatObject } from '../render/written-objects';
 
@@ -91,8 +91,8 @@ export class WorkloadFacts {
   }
 
   /** The declared guarantees, with their defaults. The library gives none for an existing server. */
-  public get guarantees(): PromisePlan {
-    return copy(this.workload.declared.promise);
+  public get guarantees(): GuaranteeFacts {
+    return copy(this.workload.declared.guarantees);
   }
 
   /**
@@ -104,7 +104,7 @@ export class WorkloadFacts {
   }
 
   /** The rules that may be violated, each with its reason. */
-  public get acceptedRisks(): AcceptedRiskPlan[] {
+  public get acceptedRisks(): AcceptedRisk[] {
     return copy(this.workload.declared.acceptedRisks);
   }
 

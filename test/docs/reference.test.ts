@@ -23,7 +23,7 @@ test('each system has a page, and no page is left over', () => {
 test('a page has inherited props with their defaults and inherited methods, but no plans', () => {
   const page = pages['postgresql.md'];
   expect(page).toContain('| `replicas` | number | **required** |');
-  expect(page).toContain('| `pods` | [PodPlan](common.md#podplan) |');
+  expect(page).toContain('| `pods` | [PodOptions](common.md#podplan) |');
   expect(page).toContain('| `mode` | [PostgresPoolMode](#postgrespoolmode) | `PostgresPoolMode.SESSION` |');
   expect(page).toContain('| `object`(kind: string, name: string) | ApiObject |');
   expect(Object.values(pages).join()).not.toMatch(/WorkloadPlan|PlanRequest/);

@@ -110,7 +110,7 @@ class WrongProps(unittest.TestCase):
 
     def test_a_misspelled_prop_of_a_struct(self):
         with self.assertRaisesRegex(TypeError, "Write priorityClass: 'high'"):
-            d.PodPlan(priority_clas="high")
+            d.PodOptions(priority_clas="high")
 
     def test_a_text_for_a_boolean(self):
         with self.assertRaisesRegex(TypeError, "internet: got 'false', expected a boolean"):

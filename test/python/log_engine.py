@@ -2,9 +2,9 @@
 import jsii
 from cdk8s import App, Chart, Size
 from cdk8s_data import (
-    Audience, BudgetPlan, CertificatePlan, CheckPlan, ComponentLife, ComponentPlan, Credentials, DataCluster, DataStorage, Domain,
-    EndpointPlan, EndpointRole, Failure, FarewellPlan, GroupPlan, IDataEngine, LossEffect, PlacementPlan, PortPlan, ResourcePlan,
-    RoleTold, Takeover, UpdateOrder, UpdatePlan, VolumePlan, WorkloadPlan,
+    Audience, PdbPlan, CertificatePlan, ProbePlan, ComponentKind, ComponentPlan, Credentials, DataCluster, DataStorage, Domain,
+    EndpointPlan, EndpointRole, Failure, TerminationPlan, GroupPlan, IDataEngine, LossEffect, PlacementPlan, PortPlan, ResourcePlan,
+    MemberSelection, Takeover, UpdateStrategy, UpdatePlan, VolumePlan, WorkloadPlan,
 )
 
 
@@ -17,11 +17,11 @@ class LogEngine:
             namespace_name=request.namespace_name,
             system="log",
             version="1.0.0",
-            promise=request.promise,
+            promise=request.guarantees,
             site=request.site,
             components=[ComponentPlan(
                 name="member",
-                life=ComponentLife.MEMBER,
+                life=ComponentKind.STATEFUL_SET,
                 replicas=request.replicas,
                 image="registry.example.com/log:1.0.0",
                 user=1000,
@@ -30,18 +30,18 @@ class LogEngine:
                 volumes=[VolumePlan(
                     name="data", path="/data", bytes=request.storage.bytes, durable=request.storage.durable, retain=request.storage.retain,
                 )],
-                gate=CheckPlan(command=["/log", "caught-up"], every_seconds=10, timeout_seconds=5),
-                farewell=FarewellPlan(wait_seconds=0, stop_seconds=30, grace_seconds=60),
-                placement=[PlacementPlan(over=Domain.HOST, at_most=1, hard=request.promise.survives != Failure.NONE)],
-                update=UpdatePlan(order=UpdateOrder.SERIAL),
+                gate=ProbePlan(command=["/log", "caught-up"], every_seconds=10, timeout_seconds=5),
+                termination=TerminationPlan(wait_seconds=0, stop_seconds=30, grace_seconds=60),
+                placement=[PlacementPlan(over=Domain.HOST, at_most=1, hard=request.guarantees.survives != Failure.NONE)],
+                update=UpdatePlan(order=UpdateStrategy.ROLLING_UPDATE),
             )],
             groups=[GroupPlan(
                 name="quorum", components=["member"], copies=request.replicas, serves_with=majority, acknowledged_by=majority, votes=True,
                 takeover=Takeover.SYSTEM, loss_of_one=LossEffect.NOTHING, holds_state=True,
             )],
-            budgets=[BudgetPlan(components=["member"], max_unavailable=1)] if request.replicas > 1 else [],
+            budgets=[PdbPlan(components=["member"], max_unavailable=1)] if request.replicas > 1 else [],
             endpoints=[EndpointPlan(
-                name="log", component="member", port="log", role=EndpointRole.ANY, told=RoleTold.ALL, encrypted=True,
+                name="log", component="member", port="log", role=EndpointRole.ANY, told=MemberSelection.ALL, encrypted=True,
                 credentials=Credentials.CERTIFICATE,
             )],
             certificates=[CertificatePlan(

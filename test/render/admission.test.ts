@@ -28,7 +28,7 @@ function trainingWarnings(props: Partial<TrainingJobProps>): string {
 }
 
 describe('on GKE Autopilot', () => {
-  test('the main container requests what its companions leave of 500 millicores, also above its declared limit', () => {
+  test('the main container requests what its sidecars leave of 500 millicores, also above its declared limit', () => {
     expect([valkeyCpu({}), valkeyCpu({ resources: { cpu: { limit: Cpu.millis(200) } } })]).toEqual([
       ['350m', '1'],
       ['350m', '350m'],

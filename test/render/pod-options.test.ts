@@ -6,7 +6,7 @@ import {
   KubeflowTrainer,
   ObjectStore,
   Platform,
-  PodPlan,
+  PodOptions,
   Risk,
   SparkApplication,
   SparkOperator,
@@ -27,11 +27,11 @@ const VAULT = { name: 'vault', csi: { driver: 'secrets-store.csi.k8s.io', readOn
 const MOUNT = { name: 'vault', mountPath: '/mnt/vault', readOnly: true };
 const FETCH = { name: 'fetch', image: 'registry.example.com/fetch:1', volumeMounts: [MOUNT] };
 const PROXY = { name: 'tunnel', image: 'registry.example.com/proxy:2', restartPolicy: 'Always' };
-const VOLUMES: PodPlan = { addedVolumes: [VAULT], addedVolumeMounts: [MOUNT] };
+const VOLUMES: PodOptions = { addedVolumes: [VAULT], addedVolumeMounts: [MOUNT] };
 const ROLE = { 'eks.amazonaws.com/role-arn': 'arn:aws:iam::111122223333:role/own' };
 const STORE = ObjectStore.s3({ bucket: 'shop-data' });
 
-type Declare = (pods: PodPlan) => any[];
+type Declare = (pods: PodOptions) => any[];
 
 const stack =
   (kind: Kind): Declare =>
@@ -46,7 +46,7 @@ const connect: Declare = (pods) =>
 const strimziConnect: Declare = (pods) =>
   Testing.synth(workers({ props: { pods }, cluster: STRIMZI, platform: { kubernetesVersion: '1.34' } }).chart);
 
-function sparkOperator(pods: PodPlan): any[] {
+function sparkOperator(pods: PodOptions): any[] {
   const chart = chartOn();
   const version = SparkVersion.V4_3_0;
   new BatchJob(chart, 'report', {
@@ -139,7 +139,7 @@ test("k8ssandra takes a native sidecar that reads the operator's logs", () => {
   expect(warnings()).not.toContain('the pods lack');
 });
 
-test.each<[Kind, PodPlan, string]>([
+test.each<[Kind, PodOptions, string]>([
   ['strimzi', { addedInitContainers: [PROXY] }, 'pods.addedInitContainers: Strimzi does not support'],
   ['strimzi', { addedVolumes: [{ name: 'a', hostPath: { path: '/a' } }] }, 'got hostPath'],
   ['strimzi', { ...VOLUMES, addedVolumeMounts: [{ ...MOUNT, mountPath: '/a' }] }, "Write mountPath: '/mnt/a'"],
@@ -187,7 +187,7 @@ describe('the platform', () => {
 });
 
 describe('a native sidecar', () => {
-  const on = (kubernetesVersion: string, kind: Kind, pods: PodPlan) =>
+  const on = (kubernetesVersion: string, kind: Kind, pods: PodOptions) =>
     manifestsOf(kind, { kubernetesVersion }, { pods });
 
   test('needs a version of Kubernetes that has them', () => {
@@ -217,7 +217,7 @@ test.each<Kind>(['flink', 'spark', 'training'])(
       serviceAccountName: 'own',
       identity: { annotations: ROLE },
     };
-    expect(() => stack(kind)(foreign as PodPlan)).toThrow(
+    expect(() => stack(kind)(foreign as PodOptions)).toThrow(
       /addedVolumes:.*addedVolumeMounts:.*addedInitContainers:.*pullImages:.*existingServiceAccount:.*cloudIdentity/s,
     );
   },
@@ -323,7 +323,7 @@ test('a volume that nothing mounts causes a warning', () => {
 });
 
 describe.each(['postgres', 'kafka', 'cassandra'] as const)('a mount inside the data volume of %s', (kind) => {
-  const dataPathOf = (db: DataCluster) => db.plan.components[0].volumes!.find(({ durable }) => durable)!.path;
+  const dataPathOf = (db: DataCluster) => db.plan.components[0].volumes!.find(({ persistent }) => persistent)!.path;
 
   test.each(['/base', '//base'])('at %s needs an accepted risk', (folder) => {
     const mountPath = dataPathOf(new Shop()[kind]('db')) + folder;

@@ -35,7 +35,7 @@ function avoided({ spec }: any): string[] {
   return term?.matchExpressions.filter(({ operator }: any) => operator === 'NotIn').map(({ key }: any) => key) ?? [];
 }
 
-test('replicas avoid the spot nodes of node groups and of Karpenter, and their budget lets it consolidate them', () => {
+test('replicas avoid the spot nodes of node groups and of Karpenter, and their PDB lets it consolidate them', () => {
   const pod = valkeyPod({});
   expect(avoided(pod)).toEqual(['eks.amazonaws.com/capacityType', 'karpenter.sh/capacity-type']);
   expect(pod.metadata.annotations[STAYS]).toBeUndefined();

@@ -9,7 +9,7 @@ import {
   IStreamApplication,
   KafkaStreamsApplication,
   KafkaStreamsVersion,
-  PodPlan,
+  PodOptions,
   PyTorch,
   Risk,
   StreamProcessor,
@@ -22,7 +22,7 @@ import { expectAcceptableError } from '../risks';
 import { synth } from '../systems/kafka-streams/declare';
 import { driverOf, find, OPERATOR, python, report, sessions, shop } from '../systems/spark/declare';
 
-const PODS: PodPlan = {
+const PODS: PodOptions = {
   environment: { ADDRESS: 'https://$(SERVER)/$$(SERVER)', AUTHORIZATION: 'Bearer $(TOKEN)', SERVER: 'example.com' },
   secretVariables: [{ name: 'TOKEN', secretName: 'login', key: 'token' }],
 };

@@ -3,7 +3,7 @@ import { Commit, CONNECTED, declareFinance, declareShop, FINANCE, SHOP } from '.
 import { FOREIGN_APPLICATION, FOREIGN_SETUP, HOST, INTERNAL, passwordOf, PROVIDER, SERVER } from './server';
 import { Api, KubeObject } from '../../harness/kubernetes/api';
 import { condition } from '../../harness/kubernetes/status';
-import { expected } from '../../harness/promises/broken';
+import { expected } from '../../harness/guarantees/broken';
 import { Figures, seconds } from '../../harness/record';
 import { World } from '../../shop/world';
 

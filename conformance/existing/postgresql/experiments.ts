@@ -2,7 +2,7 @@
 import { BLOG, declareBlog, declareShop, SHOP } from './declaration';
 import { Provider } from './provider';
 import { KubeObject } from '../../harness/kubernetes/api';
-import { expected } from '../../harness/promises/broken';
+import { expected } from '../../harness/guarantees/broken';
 import { Figures, seconds } from '../../harness/record';
 import { World } from '../../shop/world';
 import { PSQL } from '../../systems/postgresql/witness';

@@ -6,7 +6,7 @@ import { LocalCluster } from '../../harness/cluster/cluster';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { namespaceOf } from '../../harness/kubernetes/namespace';
 import { condition } from '../../harness/kubernetes/status';
-import { expected } from '../../harness/promises/broken';
+import { expected } from '../../harness/guarantees/broken';
 import { Figures } from '../../harness/record';
 import { World } from '../../shop/world';
 import { DATABASE, PostgresDeclaration } from '../../systems/postgresql/declaration';

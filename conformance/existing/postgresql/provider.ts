@@ -4,7 +4,7 @@ import { readFileSync } from 'fs';
 import { join } from 'path';
 import { Api, KubeObject } from '../../harness/kubernetes/api';
 import { privateCertificate } from '../../harness/private-ca';
-import { expected } from '../../harness/promises/broken';
+import { expected } from '../../harness/guarantees/broken';
 import { Figures } from '../../harness/record';
 import { POSTGRESQL_BIN, POSTGRESQL_IMAGE } from '../../images/postgresql/recipe';
 import { World } from '../../shop/world';

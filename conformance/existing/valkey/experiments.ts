@@ -2,7 +2,7 @@
 import { declare, given, NAMESPACE, OTHER_NAMESPACE } from './declaration';
 import { CA_FILE, CLIENTS, FOREIGN_APPLICATION, NEXT_TOKEN, REPORTER, SERVER } from './server';
 import { Api, KubeObject } from '../../harness/kubernetes/api';
-import { expected } from '../../harness/promises/broken';
+import { expected } from '../../harness/guarantees/broken';
 import { Figures, seconds } from '../../harness/record';
 import { PROVIDER } from '../../images/public-roots/recipe';
 import { World } from '../../shop/world';

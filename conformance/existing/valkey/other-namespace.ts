@@ -1,7 +1,7 @@
 // Clients in another namespace: one of the existing server, and one that another program connects with a SharedUser.
 import { Clients } from './experiments';
 import { CLIENTS } from './server';
-import { expected } from '../../harness/promises/broken';
+import { expected } from '../../harness/guarantees/broken';
 import { Figures } from '../../harness/record';
 import { connectByUrl, copySecrets } from '../../shop/secrets/experiments';
 

@@ -1,5 +1,5 @@
 // A client for the HTTP API of Prometheus.
-import { expected } from '../promises/broken';
+import { expected } from '../guarantees/broken';
 
 export interface ActiveAlert {
   readonly labels: Record<string, string>;

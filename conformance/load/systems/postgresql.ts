@@ -4,7 +4,7 @@ import { namespaceOf } from '../../harness/kubernetes/namespace';
 import { rolledOut, rolloutRestart } from '../../harness/kubernetes/rollout';
 import { MemberSize } from '../../harness/member-size';
 import { installObjectStore } from '../../harness/object-store';
-import { expected } from '../../harness/promises/broken';
+import { expected } from '../../harness/guarantees/broken';
 import { Figures } from '../../harness/record';
 import { POSTGRESQL_IMAGE } from '../../images/postgresql/recipe';
 import { Client } from '../../systems/postgresql/client';

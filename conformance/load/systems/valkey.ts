@@ -6,7 +6,7 @@ import { namespaceOf } from '../../harness/kubernetes/namespace';
 import { isReady } from '../../harness/kubernetes/status';
 import { MemberSize } from '../../harness/member-size';
 import { installObjectStore } from '../../harness/object-store';
-import { expected } from '../../harness/promises/broken';
+import { expected } from '../../harness/guarantees/broken';
 import { Figures } from '../../harness/record';
 import { Connection } from '../../systems/valkey/connection';
 import { CLIENT, CLUSTER, SERVERS, ValkeyDeclaration } from '../../systems/valkey/declaration';

@@ -1,6 +1,6 @@
 import { LocalCluster } from '../../harness/cluster/cluster';
-import { Broken } from '../../harness/promises/broken';
-import { mustFailWith } from '../../harness/promises/must-fail';
+import { Broken } from '../../harness/guarantees/broken';
+import { mustFailWith } from '../../harness/guarantees/must-fail';
 import { recorder } from '../../harness/record';
 import { install } from '../../systems/valkey/maintenance';
 import { ValkeyWorld } from '../../systems/valkey/world';

@@ -3,7 +3,7 @@ import { OperatorWorld, PATIENCE_SECONDS } from './world';
 import { LocalCluster } from '../../harness/cluster/cluster';
 import { Api, KubeObject } from '../../harness/kubernetes/api';
 import { condition } from '../../harness/kubernetes/status';
-import { Broken, expected } from '../../harness/promises/broken';
+import { Broken, expected } from '../../harness/guarantees/broken';
 import { Figures, seconds } from '../../harness/record';
 
 /** Installs the CRD, the permissions and two controllers. Then creates a Cache, and waits until it is Ready. */

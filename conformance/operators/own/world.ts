@@ -3,7 +3,7 @@ import { manifests } from './example';
 import { Api, KubeObject, Selection } from '../../harness/kubernetes/api';
 import { namespaceOf } from '../../harness/kubernetes/namespace';
 import { condition, isReady } from '../../harness/kubernetes/status';
-import { Broken } from '../../harness/promises/broken';
+import { Broken } from '../../harness/guarantees/broken';
 import { PAUSE_IMAGE } from '../../images/pause';
 
 /** A time limit that no experiment needs. */

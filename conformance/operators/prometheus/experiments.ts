@@ -3,7 +3,7 @@ import { ALL_SYSTEMS, declareAllSystems, declareServers, SERVERS } from './decla
 import { InstalledPrometheus, PATIENCE_SECONDS } from './installation';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { poll } from '../../harness/poll';
-import { Broken, expected } from '../../harness/promises/broken';
+import { Broken, expected } from '../../harness/guarantees/broken';
 import { Figures, seconds } from '../../harness/record';
 import { ActiveAlert, PrometheusApi, ScrapeTarget } from '../../harness/watching/prometheus-api';
 import { alertsIn, rulesIn } from '../../harness/watching/promtool';

@@ -2,7 +2,7 @@
 import { App, Chart } from 'cdk8s';
 import { CACHE } from '../../../examples/own-operator/cache';
 import { clusterOfThisRun, Ground } from '../../harness/ground';
-import { secondApply } from '../../harness/promises/second-apply';
+import { secondApply } from '../../harness/guarantees/second-apply';
 import { recorder } from '../../harness/record';
 import {
   change,

@@ -1,7 +1,7 @@
 // The real Prometheus operator turns the library's PodMonitors and PrometheusRules into the configuration of a
 // Prometheus server.
 import { LocalCluster } from '../../harness/cluster/cluster';
-import { secondApply } from '../../harness/promises/second-apply';
+import { secondApply } from '../../harness/guarantees/second-apply';
 import { recorder, seconds } from '../../harness/record';
 import { declareAllSystems, declareServers } from '../prometheus/declaration';
 import {

@@ -2,7 +2,7 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
 import { CHOSEN } from './declaration';
-import { expected } from '../../harness/promises/broken';
+import { expected } from '../../harness/guarantees/broken';
 import { Figures, seconds } from '../../harness/record';
 import { SPECIAL_PASSWORD, World } from '../world';
 

@@ -1,6 +1,6 @@
 // The options of grants that examples/shop does not use, with real clients.
 import { clusterOfThisRun, Ground } from '../../harness/ground';
-import { onlyGrantedPodsConnect } from '../../harness/promises/stranger';
+import { onlyGrantedPodsConnect } from '../../harness/guarantees/stranger';
 import { recorder } from '../../harness/record';
 import { declare, NAMESPACE } from '../options/declaration';
 import {

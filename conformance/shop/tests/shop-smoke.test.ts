@@ -1,6 +1,6 @@
 // The part of examples/shop that needs no JVM.
 import { checkUnused, clusterOfThisRun, Ground, testWithPower } from '../../harness/ground';
-import { onlyGrantedPodsConnect } from '../../harness/promises/stranger';
+import { onlyGrantedPodsConnect } from '../../harness/guarantees/stranger';
 import { recorder } from '../../harness/record';
 import { changePasswords, clearCache, install, onlyMigrationAlters, restart, useApplications } from '../applications';
 import { NAMESPACE, withoutJvm } from '../example';

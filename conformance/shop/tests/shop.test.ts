@@ -1,6 +1,6 @@
 // The program of docs/guide.md, which is the development variant of examples/shop, on one node.
 import { checkUnused, clusterOfThisRun, Ground, testWithPower } from '../../harness/ground';
-import { onlyGrantedPodsConnect } from '../../harness/promises/stranger';
+import { onlyGrantedPodsConnect } from '../../harness/guarantees/stranger';
 import { recorder } from '../../harness/record';
 import { changePasswords, restart } from '../applications';
 import { development, NAMESPACE } from '../example';

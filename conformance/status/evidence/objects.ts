@@ -5,7 +5,7 @@ import { run } from '../../../src/cli/status/cli';
 import { hostOf } from '../../harness/commands';
 import { runCommands } from '../../harness/documented';
 import { poll } from '../../harness/poll';
-import { expected } from '../../harness/promises/broken';
+import { expected } from '../../harness/guarantees/broken';
 import { Figures, seconds } from '../../harness/record';
 import { POSTGRES, VALKEY } from '../declaration';
 import { PATIENCE_SECONDS } from '../world';

@@ -2,7 +2,7 @@
 import { declarePostgres, declareValkey, LIMIT_MEBIBYTES } from './declaration';
 import { EvidenceWorld, EVIDENCE_SECONDS } from './world';
 import { poll } from '../../harness/poll';
-import { expected } from '../../harness/promises/broken';
+import { expected } from '../../harness/guarantees/broken';
 import { Figures, seconds } from '../../harness/record';
 
 const VALKEY_CLI = 'valkey-cli -s /tmp/valkey.sock';

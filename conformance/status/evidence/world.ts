@@ -2,7 +2,7 @@
 import { runCommands } from '../../harness/documented';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { poll } from '../../harness/poll';
-import { expected } from '../../harness/promises/broken';
+import { expected } from '../../harness/guarantees/broken';
 import { seconds } from '../../harness/record';
 import { StatusWorld } from '../world';
 

@@ -1,4 +1,4 @@
-import { Defect } from '../../harness/promises/defect';
+import { Defect } from '../../harness/guarantees/defect';
 // Negative controls: defects of the manifests.
 
 /** Replaces a text in the manifests. It throws an error if they don't contain it. */

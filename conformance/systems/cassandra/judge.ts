@@ -5,7 +5,7 @@ import { TABLE } from './declaration';
 import { CassandraWorld } from './world';
 import { ZONES } from '../../harness/cluster/zones';
 import { KubeObject } from '../../harness/kubernetes/api';
-import { Broken, expected } from '../../harness/promises/broken';
+import { Broken, expected } from '../../harness/guarantees/broken';
 import { Figures } from '../../harness/record';
 
 const ROWS = 12;

@@ -8,7 +8,7 @@ import { PodLogs } from '../../harness/kubernetes/pod-logs';
 import { condition, containerId, isReady } from '../../harness/kubernetes/status';
 import { Ledger } from '../../harness/ledger';
 import { poll } from '../../harness/poll';
-import { Defect, withDefects } from '../../harness/promises/defect';
+import { Defect, withDefects } from '../../harness/guarantees/defect';
 import { forPrometheusOperator } from '../../harness/watching/scraped';
 
 export class CassandraWorld {

@@ -1,7 +1,7 @@
 // Tests the alerts with the metrics of real Flink processes. The metrics are repeated over hours of simulated time.
 import { declare } from './declaration';
 import { FlinkWorld } from './world';
-import { Broken } from '../../harness/promises/broken';
+import { Broken } from '../../harness/guarantees/broken';
 import { alertsIn, checkRules, Moment, rulesIn, tryMoments } from '../../harness/watching/promtool';
 import { Sample, scrape, valuesOf } from '../../harness/watching/scraped';
 

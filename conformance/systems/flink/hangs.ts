@@ -5,7 +5,7 @@ import { FlinkWorld } from './world';
 import { whileFrozen } from '../../harness/cluster/frozen';
 import { containerId } from '../../harness/kubernetes/status';
 import { whileStoreHangs } from '../../harness/object-store';
-import { expected } from '../../harness/promises/broken';
+import { expected } from '../../harness/guarantees/broken';
 import { Figures, seconds, secondsSince } from '../../harness/record';
 
 /** Longer than Flink's heartbeat timeout, the failures of the liveness probe and the start of a worker together. */

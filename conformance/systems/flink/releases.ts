@@ -4,7 +4,7 @@ import { countingImageName } from './job';
 import { PATIENCE_SECONDS } from './processor';
 import { FlinkWorld } from './world';
 import { loseObjects } from '../../harness/lost-cluster';
-import { expected } from '../../harness/promises/broken';
+import { expected } from '../../harness/guarantees/broken';
 import { Figures, seconds } from '../../harness/record';
 import { FlinkLogLevel } from 'cdk8s-data';
 

@@ -2,7 +2,7 @@
 // a few restarts.
 import { Processor } from './processor';
 import { WORKER_RPC_PORT } from '../../../src/systems/flink/ports';
-import { expected } from '../../harness/promises/broken';
+import { expected } from '../../harness/guarantees/broken';
 
 /** The state of a socket in /proc/net/tcp. */
 const ESTABLISHED = '01';

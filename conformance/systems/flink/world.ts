@@ -10,7 +10,7 @@ import { KubeObject, Selection } from '../../harness/kubernetes/api';
 import { namespaceOf, removeNamespace } from '../../harness/kubernetes/namespace';
 import { condition } from '../../harness/kubernetes/status';
 import { installObjectStore } from '../../harness/object-store';
-import { Broken } from '../../harness/promises/broken';
+import { Broken } from '../../harness/guarantees/broken';
 import { forPrometheusOperator } from '../../harness/watching/scraped';
 
 /** A time limit for committing the files of a checkpoint. */

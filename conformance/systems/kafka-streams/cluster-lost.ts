@@ -6,7 +6,7 @@ import { PATIENCE_SECONDS, PODS, StreamsWorld, WORKER } from './world';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { isReady } from '../../harness/kubernetes/status';
 import { loseClaim, loseObjects } from '../../harness/lost-cluster';
-import { expected } from '../../harness/promises/broken';
+import { expected } from '../../harness/guarantees/broken';
 import { Figures, secondsSince } from '../../harness/record';
 
 const BUDGET = {

@@ -1,7 +1,7 @@
 // The experiments with a Kafka Streams program. Each returns its measurements, or throws an error.
 import { CARELESS, INSTALLED, NAMESPACE, REJOINED, ROLLED, SAFE_ZONE, SCALED, StreamsDeclaration } from './declaration';
 import { Member, PATIENCE_SECONDS, StreamsWorld, WORKER } from './world';
-import { expected } from '../../harness/promises/broken';
+import { expected } from '../../harness/guarantees/broken';
 import { Figures, secondsSince } from '../../harness/record';
 
 export const restoredBy = (members: Member[]) => members.reduce((sum, { restored }) => sum + restored, 0);

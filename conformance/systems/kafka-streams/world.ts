@@ -5,7 +5,7 @@ import { LocalCluster } from '../../harness/cluster/cluster';
 import { Api, KubeObject } from '../../harness/kubernetes/api';
 import { namespaceOf, removeAtOnce } from '../../harness/kubernetes/namespace';
 import { condition, isReady } from '../../harness/kubernetes/status';
-import { expected } from '../../harness/promises/broken';
+import { expected } from '../../harness/guarantees/broken';
 import { Writer } from '../kafka/writer';
 
 export const PATIENCE_SECONDS = 600;

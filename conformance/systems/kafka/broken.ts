@@ -15,7 +15,7 @@ const workload =
   };
 
 /** Members are Ready as soon as they start, and stop without waiting. */
-export const withoutGate: Break = workload((spec) => {
+export const withoutReadinessProbe: Break = workload((spec) => {
   const [member] = spec.template.spec.containers;
   delete member.readinessProbe;
   delete member.lifecycle;

@@ -3,7 +3,7 @@
 // order within a partition.
 import { Acknowledged } from './writer';
 import { Api } from '../../harness/kubernetes/api';
-import { Broken } from '../../harness/promises/broken';
+import { Broken } from '../../harness/guarantees/broken';
 
 /** Options of a reader. */
 interface Consumer {

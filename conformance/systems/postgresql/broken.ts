@@ -1,4 +1,4 @@
-import { Defect } from '../../harness/promises/defect';
+import { Defect } from '../../harness/guarantees/defect';
 // Negative controls: defects of the manifests. Each affects another experiment, so one cluster has all of them.
 
 /**

@@ -3,7 +3,7 @@ import { Client, Outcome, PATIENCE_SECONDS } from './client';
 import { PSQL } from './witness';
 import { LeakedKey } from '../../certificates/leaked-key';
 import { poll } from '../../harness/poll';
-import { expected } from '../../harness/promises/broken';
+import { expected } from '../../harness/guarantees/broken';
 
 const WITH_KEY = `umask 077
 printf %s "$1" > /tmp/leaked.crt

@@ -8,7 +8,7 @@ import { volumeFolder } from '../../harness/cluster/volumes';
 import { Api, KubeObject, Selection } from '../../harness/kubernetes/api';
 import { namespaceOf, removeAtOnce } from '../../harness/kubernetes/namespace';
 import { condition, containerId, isReady } from '../../harness/kubernetes/status';
-import { Defect, withDefects } from '../../harness/promises/defect';
+import { Defect, withDefects } from '../../harness/guarantees/defect';
 
 /** The container of the instance. */
 export const SERVER = 'server';

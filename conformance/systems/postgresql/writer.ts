@@ -5,7 +5,7 @@ import { Writes } from '../../gray-failures/target';
 import { Api } from '../../harness/kubernetes/api';
 import { PodLogs } from '../../harness/kubernetes/pod-logs';
 import { Ledger } from '../../harness/ledger';
-import { Broken } from '../../harness/promises/broken';
+import { Broken } from '../../harness/guarantees/broken';
 
 export class Writer extends Ledger {
   /** A pod of the witness, for other commands. */

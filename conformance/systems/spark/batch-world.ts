@@ -6,8 +6,8 @@ import { SparkWorld } from './world';
 import { LocalCluster } from '../../harness/cluster/cluster';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { condition } from '../../harness/kubernetes/status';
-import { Broken, expected } from '../../harness/promises/broken';
-import { Defect, withDefects } from '../../harness/promises/defect';
+import { Broken, expected } from '../../harness/guarantees/broken';
+import { Defect, withDefects } from '../../harness/guarantees/defect';
 
 /** The constants of the program. */
 const ROWS = 200_000,

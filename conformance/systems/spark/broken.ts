@@ -1,4 +1,4 @@
-import { Defect } from '../../harness/promises/defect';
+import { Defect } from '../../harness/guarantees/defect';
 // Intentional defects for the negative controls. Each removes one precaution from the manifests.
 
 function replaced(text: string, replacement: string): Defect {

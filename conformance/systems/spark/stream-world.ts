@@ -8,7 +8,7 @@ import { PATIENCE_SECONDS, SparkWorld } from './world';
 import { LocalCluster } from '../../harness/cluster/cluster';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { isReady } from '../../harness/kubernetes/status';
-import { expected } from '../../harness/promises/broken';
+import { expected } from '../../harness/guarantees/broken';
 import { consume } from '../kafka/reader';
 import { Writer } from '../kafka/writer';
 

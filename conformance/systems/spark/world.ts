@@ -5,7 +5,7 @@ import { Api, KubeObject } from '../../harness/kubernetes/api';
 import { namespaceOf, removeAtOnce } from '../../harness/kubernetes/namespace';
 import { installObjectStore } from '../../harness/object-store';
 import { poll } from '../../harness/poll';
-import { Broken } from '../../harness/promises/broken';
+import { Broken } from '../../harness/guarantees/broken';
 
 /** A time limit that is longer than any step takes. */
 export const PATIENCE_SECONDS = 720;

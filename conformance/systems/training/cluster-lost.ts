@@ -3,7 +3,7 @@ import { declare, JOB, STEPS, TrainingDeclaration } from './declared';
 import { interrupt } from './experiments';
 import { TrainingWorld } from './world';
 import { loseClaim, loseObjects } from '../../harness/lost-cluster';
-import { expected } from '../../harness/promises/broken';
+import { expected } from '../../harness/guarantees/broken';
 import { Figures } from '../../harness/record';
 import { JAX_IMAGE } from '../../images/jax/recipe';
 import { AT } from '../../images/trainers';

@@ -5,7 +5,7 @@ import { whileFrozen } from '../../harness/cluster/frozen';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { condition } from '../../harness/kubernetes/status';
 import { whileStoreHangs } from '../../harness/object-store';
-import { Broken, expected } from '../../harness/promises/broken';
+import { Broken, expected } from '../../harness/guarantees/broken';
 import { Figures, seconds } from '../../harness/record';
 import { PYTORCH_IMAGE } from '../../images/pytorch/recipe';
 import { PyTorch, TrainingJobProps } from 'cdk8s-data';

@@ -9,7 +9,7 @@ import { namespaceOf, removeNamespace } from '../../harness/kubernetes/namespace
 import { condition } from '../../harness/kubernetes/status';
 import { installObjectStore } from '../../harness/object-store';
 import { poll } from '../../harness/poll';
-import { Broken, expected } from '../../harness/promises/broken';
+import { Broken, expected } from '../../harness/guarantees/broken';
 import { TrainingJobProps } from 'cdk8s-data';
 
 /** A time limit that is longer than any experiment takes. */

@@ -1,6 +1,6 @@
 // Intentional defects for the negative controls. Each removes one precaution from the manifests.
 import { SERVERS } from './declaration';
-import { Defect } from '../../harness/promises/defect';
+import { Defect } from '../../harness/guarantees/defect';
 
 function edited(file: string, pattern: RegExp, replacement: string): Defect {
   return (objects) =>

@@ -4,7 +4,7 @@ import { lostWrites, writeOldKey } from './judge';
 import { PATIENCE_SECONDS, SERVER_PORT, ValkeyWorld } from './world';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { namespaceOf } from '../../harness/kubernetes/namespace';
-import { expected } from '../../harness/promises/broken';
+import { expected } from '../../harness/guarantees/broken';
 import { Figures } from '../../harness/record';
 
 const claimName = (pod: KubeObject) => `data-${pod.metadata.name}`;

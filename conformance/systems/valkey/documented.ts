@@ -8,7 +8,7 @@ import { inject, roles } from './gray-failures';
 import { unplanned } from './judge';
 import { PATIENCE_SECONDS, ValkeyWorld } from './world';
 import { documentedCommands, runCommands } from '../../harness/documented';
-import { expected } from '../../harness/promises/broken';
+import { expected } from '../../harness/guarantees/broken';
 import { Figures } from '../../harness/record';
 
 export const SECTIONS = {

@@ -5,7 +5,7 @@ import { filterPackets } from './packet-filter';
 import { PATIENCE_SECONDS, PROXY_PORT, SERVER_PORT, ValkeyWorld } from './world';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { containerId } from '../../harness/kubernetes/status';
-import { expected } from '../../harness/promises/broken';
+import { expected } from '../../harness/guarantees/broken';
 import { Figures, secondsSince } from '../../harness/record';
 
 /** Waits until none of these pods has its former containers. */

@@ -2,7 +2,7 @@
 import { CLIENT } from './declaration';
 import { PATIENCE_SECONDS, ValkeyWorld } from './world';
 import { TIMEOUT_SECONDS, Writer } from './writer';
-import { expected } from '../../harness/promises/broken';
+import { expected } from '../../harness/guarantees/broken';
 import { Figures } from '../../harness/record';
 
 /** The documented limit: a failure loses the writes of at most this many seconds. */

@@ -5,7 +5,7 @@ import { planned, writeOldKey } from './judge';
 import { PATIENCE_SECONDS, SENTINEL_PORT, SERVER_PORT, ValkeyWorld } from './world';
 import { rolloutRestart } from '../../harness/kubernetes/rollout';
 import { containerId, isReady } from '../../harness/kubernetes/status';
-import { expected } from '../../harness/promises/broken';
+import { expected } from '../../harness/guarantees/broken';
 import { Figures, seconds } from '../../harness/record';
 
 export async function install(world: ValkeyWorld): Promise<Figures> {

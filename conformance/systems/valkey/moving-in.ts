@@ -8,7 +8,7 @@ import { documentedSteps, runCommands } from '../../harness/documented';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { RESTRICTED } from '../../harness/kubernetes/client-patches';
 import { isReady } from '../../harness/kubernetes/status';
-import { expected } from '../../harness/promises/broken';
+import { expected } from '../../harness/guarantees/broken';
 import { Figures } from '../../harness/record';
 import { VALKEY_IMAGE } from '../../images/valkey/recipe';
 

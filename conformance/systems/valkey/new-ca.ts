@@ -8,7 +8,7 @@ import { clientTrusts, copyKey, LeakedKey } from '../../certificates/leaked-key'
 import { replaceCa } from '../../certificates/replace-ca';
 import { Runbook } from '../../certificates/runbook';
 import { LocalCluster } from '../../harness/cluster/cluster';
-import { expected } from '../../harness/promises/broken';
+import { expected } from '../../harness/guarantees/broken';
 import { Figures } from '../../harness/record';
 
 export const NEW_CA: ValkeyDeclaration = { ...CACHE, namespace: 'new-ca-valkey' };

@@ -8,7 +8,7 @@ import { CLIENT, OUTSIDER, OUTSIDER_SECRET } from './declaration';
 import { planned } from './judge';
 import { refusal, withoutRestart } from './maintenance';
 import { SENTINEL_PORT, SERVER_PORT, ValkeyWorld } from './world';
-import { expected } from '../../harness/promises/broken';
+import { expected } from '../../harness/guarantees/broken';
 import { Figures } from '../../harness/record';
 
 /** Stores a new password, and waits until all servers and Sentinels accept it. */

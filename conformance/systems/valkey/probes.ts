@@ -11,7 +11,7 @@ import { BUSY_LOOP } from './limits';
 import { PATIENCE_SECONDS, SERVER_PORT, ValkeyWorld } from './world';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { poll } from '../../harness/poll';
-import { Broken, expected } from '../../harness/promises/broken';
+import { Broken, expected } from '../../harness/guarantees/broken';
 import { Figures, seconds, secondsSince } from '../../harness/record';
 
 /** Longer than all failed liveness probes that a restart needs. */

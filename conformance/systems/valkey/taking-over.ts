@@ -6,7 +6,7 @@ import { PATIENCE_SECONDS, ValkeyWorld } from './world';
 import { releasedObjects } from '../../../test/released/releases';
 import { LocalCluster } from '../../harness/cluster/cluster';
 import { KubeObject } from '../../harness/kubernetes/api';
-import { expected } from '../../harness/promises/broken';
+import { expected } from '../../harness/guarantees/broken';
 import { Figures } from '../../harness/record';
 import { ValkeyVersion } from 'cdk8s-data';
 

@@ -3,7 +3,7 @@
 import { setMaxListeners } from 'events';
 import { setTimeout as sleep } from 'timers/promises';
 import { Connection, Login } from './connection';
-import { expected } from '../../harness/promises/broken';
+import { expected } from '../../harness/guarantees/broken';
 
 /**
  * The clients that keep their connection, and connect again at once after an error. Further clients connect for one

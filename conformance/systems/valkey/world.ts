@@ -10,7 +10,7 @@ import { Api, KubeObject, Selection } from '../../harness/kubernetes/api';
 import { namespaceOf, removeAtOnce } from '../../harness/kubernetes/namespace';
 import { isReady } from '../../harness/kubernetes/status';
 import { poll } from '../../harness/poll';
-import { Defect, withDefects } from '../../harness/promises/defect';
+import { Defect, withDefects } from '../../harness/guarantees/defect';
 
 /** A time limit that also holds on a busy machine. */
 export const PATIENCE_SECONDS = 240;

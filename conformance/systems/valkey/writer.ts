@@ -1,7 +1,7 @@
 // Writes numbered members into a set, and remembers when each was acknowledged. It connects again after every error.
 import { setTimeout as sleep } from 'timers/promises';
 import { Connection, Login } from './connection';
-import { Broken } from '../../harness/promises/broken';
+import { Broken } from '../../harness/guarantees/broken';
 
 /** The longest time that a writer runs, if an experiment fails without stopping it. */
 const MOST_SECONDS = 600;

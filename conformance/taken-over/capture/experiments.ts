@@ -4,7 +4,7 @@ import { releasedObjects } from '../../../test/released/releases';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { namespaceOf } from '../../harness/kubernetes/namespace';
 import { installObjectStore } from '../../harness/object-store';
-import { expected } from '../../harness/promises/broken';
+import { expected } from '../../harness/guarantees/broken';
 import { Figures } from '../../harness/record';
 import { CapturedTable } from '../../systems/kafka/connect/captured-table';
 import { WRITER } from '../../systems/kafka/connect/declaration';

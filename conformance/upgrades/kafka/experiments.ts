@@ -2,7 +2,7 @@
 // keep that cheap.
 import { NEWEST_KAFKA } from './declaration';
 import { condition } from '../../harness/kubernetes/status';
-import { expected } from '../../harness/promises/broken';
+import { expected } from '../../harness/guarantees/broken';
 import { Figures } from '../../harness/record';
 import { KafkaDeclaration } from '../../systems/kafka/declaration';
 import { underLoad } from '../../systems/kafka/experiments/experiment';

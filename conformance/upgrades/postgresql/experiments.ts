@@ -3,7 +3,7 @@ import { RESTORED_18, WRITER } from './declaration';
 import { namespaceOf } from '../../harness/kubernetes/namespace';
 import { isReady } from '../../harness/kubernetes/status';
 import { installObjectStore } from '../../harness/object-store';
-import { expected } from '../../harness/promises/broken';
+import { expected } from '../../harness/guarantees/broken';
 import { Figures, seconds } from '../../harness/record';
 import { refuses } from '../../systems/postgresql/experiments/failures';
 import { PostgresWorld } from '../../systems/postgresql/world';

@@ -1,6 +1,6 @@
 import { ISink, ISource } from './ends';
 import { FlowClient, FlowConnection } from './flow-client';
-import { ConfigMountPlan, FlowDirection, FlowPlan, SecretMountPlan } from '../plan';
+import { ConfigMapMountPlan, FlowDirection, FlowPlan, SecretMountPlan } from '../plan';
 import type { StoreUse } from '../store/store';
 
 /** Connects a workload to its sources, and then to its sinks. */
@@ -15,7 +15,7 @@ export function connectFlows(client: FlowClient, reads: ISource[] = [], writes: 
 export function mergeConnections(connections: FlowConnection[]): {
   flows: FlowPlan[];
   secrets: SecretMountPlan[];
-  configs: ConfigMountPlan[];
+  configMaps: ConfigMapMountPlan[];
   stores?: StoreUse[];
 } {
   const stores = connections.flatMap(({ store, flow }) =>
@@ -24,7 +24,7 @@ export function mergeConnections(connections: FlowConnection[]): {
   return {
     flows: connections.map(({ flow }) => flow),
     secrets: uniqueByPath(connections.flatMap(({ secrets }) => secrets)),
-    configs: uniqueByPath(connections.flatMap(({ configs }) => configs)),
+    configMaps: uniqueByPath(connections.flatMap(({ configMaps }) => configMaps)),
     ...(stores.length > 0 && { stores }),
   };
 }

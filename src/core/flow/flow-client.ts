@@ -1,7 +1,7 @@
 import { INetworkPolicyPeer } from 'cdk8s-plus-27';
 import { FlowDatabase } from './flow-database';
 import { FlowServer } from './flow-server';
-import { ConfigMountPlan, Delivery, FlowEnd, FlowPlan, SecretMountPlan } from '../plan';
+import { ConfigMapMountPlan, Delivery, FlowEnd, FlowPlan, SecretMountPlan } from '../plan';
 import type { StoreRequest } from '../store/store';
 
 /** How a system uses its sources and sinks, if that differs from the defaults. */
@@ -84,5 +84,5 @@ export interface FlowConnection {
   /** Secrets with credentials and trusted certificates. */
   readonly secrets: SecretMountPlan[];
   /** ConfigMaps with client properties. */
-  readonly configs: ConfigMountPlan[];
+  readonly configMaps: ConfigMapMountPlan[];
 }

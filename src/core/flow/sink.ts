@@ -86,7 +86,7 @@ export class Sink implements ISink {
       this.inner?._connectSink(client, use) ?? {
         flow: { name: this.flowName, direction: FlowDirection.OUT, ...use },
         secrets: [],
-        configs: [],
+        configMaps: [],
       }
     );
   }

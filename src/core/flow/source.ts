@@ -39,6 +39,6 @@ export class Source implements ISource {
   /** @internal */
   public _connectSource(_client: FlowClient): FlowConnection {
     const end = this.replayable ? FlowEnd.REPLAYABLE : FlowEnd.PLAIN;
-    return { flow: { name: this.flowName, direction: FlowDirection.IN, end }, secrets: [], configs: [] };
+    return { flow: { name: this.flowName, direction: FlowDirection.IN, end }, secrets: [], configMaps: [] };
   }
 }

@@ -1,4 +1,4 @@
-import { CommonRequest, Declaration, Edit, withPromise } from './declaration';
+import { CommonRequest, Declaration, Edit, withGuarantees } from './declaration';
 import { guaranteeEdits, objectiveEdits, zonesEdits } from './edits';
 import { allOf, Fix, fix, fixesOfHint } from './fix';
 import { groupEdits } from './group-edits';
@@ -59,7 +59,10 @@ export function alternativesInProps(error: RuleError, declaration: Declaration):
 /** Returns the alternatives for an error that a patch causes. Props don't help, because the patch overrides them. */
 export function alternativesInPatch(error: RuleError, declaration: Declaration): Fix[] {
   const { violation, plan } = error;
-  const patched = { ...declaration, plan: (request: any) => withPromise(plan, declaration.plan(request).promise) };
+  const patched = {
+    ...declaration,
+    plan: (request: any) => withGuarantees(plan, declaration.plan(request).guarantees),
+  };
   return [
     ...(violation.inPatch ?? []),
     fix`remove the patch`,

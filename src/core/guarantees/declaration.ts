@@ -1,6 +1,6 @@
 import { Fix } from './fix';
 import { Rule } from './rule';
-import { ConflictPlan, Failure, PromisePlan, SitePlan, WorkloadPlan } from '../plan';
+import { ConflictPlan, Failure, GuaranteeFacts, SitePlan, WorkloadPlan } from '../plan';
 
 /** The name of a guarantee in the prop `guarantees`. */
 export type GuaranteeName =
@@ -22,7 +22,7 @@ export const CLUSTER_GUARANTEES: GuaranteeName[] = [
 
 /** The fields of all requests from which plans are made. */
 export interface CommonRequest {
-  readonly promise: PromisePlan;
+  readonly guarantees: GuaranteeFacts;
   readonly site: SitePlan;
 }
 
@@ -73,19 +73,20 @@ export interface Declaration<Request extends CommonRequest = any> {
 
 /** Returns the declaration of a construct without the prop `guarantees`, whose plan no edit changes. */
 export function fixedDeclaration(plan: WorkloadPlan): Declaration<WorkloadPlan> {
-  return { request: plan, plan: (edited) => withPromise(edited, edited.promise), guarantees: [] };
+  return { request: plan, plan: (edited) => withGuarantees(edited, edited.guarantees), guarantees: [] };
 }
 
 /** Returns a plan with weaker guarantees, and with the same pods. */
-export function withPromise(plan: WorkloadPlan, promise: PromisePlan): WorkloadPlan {
-  return { ...plan, promise, conflicts: remainingConflicts(plan.conflicts, promise) };
+export function withGuarantees(plan: WorkloadPlan, guarantees: GuaranteeFacts): WorkloadPlan {
+  return { ...plan, guarantees, conflicts: remainingConflicts(plan.conflicts, guarantees) };
 }
 
 /** Returns the conflicts with guarantees that are still given. */
-export function remainingConflicts(conflicts: ConflictPlan[], promise: PromisePlan): ConflictPlan[] {
+export function remainingConflicts(conflicts: ConflictPlan[], guarantees: GuaranteeFacts): ConflictPlan[] {
   return conflicts.filter(({ guarantee }) => {
-    if (guarantee.startsWith('survives')) return promise.survives !== Failure.NONE;
-    if (guarantee === 'keepsAcknowledgedWrites' || guarantee === 'servesDuringMaintenance') return promise[guarantee];
+    if (guarantee.startsWith('survives')) return guarantees.survives !== Failure.NONE;
+    if (guarantee === 'keepsAcknowledgedWrites' || guarantee === 'servesDuringMaintenance')
+      return guarantees[guarantee];
     return true;
   });
 }

@@ -3,7 +3,7 @@ import { Fix, fix } from './fix';
 import { durableCheckpointIntervals } from './groups';
 import { Rule } from './rule';
 import { MIN_ZONES, suggestDeclaringZones } from './zones';
-import { Delivery, Failure, PromisePlan, WorkloadPlan } from '../plan';
+import { Delivery, Failure, GuaranteeFacts, WorkloadPlan } from '../plan';
 
 /* The edits of the props that several constructs have. */
 
@@ -38,8 +38,8 @@ export function replicasEdits<Request extends CommonRequest & { replicas: number
 }
 
 /** Returns the edit that declares enough zones for `Failure.ZONE`. */
-export function zonesEdits<Request extends CommonRequest>({ promise, site }: Request): PropEdits<Request> {
-  const missing = promise.survives === Failure.ZONE ? MIN_ZONES - site.zones.length : 0;
+export function zonesEdits<Request extends CommonRequest>({ guarantees, site }: Request): PropEdits<Request> {
+  const missing = guarantees.survives === Failure.ZONE ? MIN_ZONES - site.zones.length : 0;
   if (missing <= 0) return { rules: [], edits: [] };
   const zones = [...site.zones, ...Array.from({ length: missing }, (_, index) => `added-zone-${index}`)];
   return {
@@ -64,15 +64,15 @@ const OBJECTIVES = [
 
 /** Returns the edits that raise RPO and RTO to the values that the backups or checkpoints provide. */
 export function objectiveEdits<Request extends CommonRequest>(declaration: Declaration<Request>): PropEdits<Request>[] {
-  const { promise } = declaration.request;
-  return OBJECTIVES.filter(({ field }) => promise[field] !== undefined).map(({ name, field, provided }) => ({
+  const { guarantees } = declaration.request;
+  return OBJECTIVES.filter(({ field }) => guarantees[field] !== undefined).map(({ name, field, provided }) => ({
     rules: [Rule.RECOVERY_PROVIDED],
     edits: [
       {
-        fix: (edited) => fix`raise the guarantee to ${name}: Duration.seconds(${edited.promise[field]!})`,
+        fix: (edited) => fix`raise the guarantee to ${name}: Duration.seconds(${edited.guarantees[field]!})`,
         apply: (request) => {
-          const seconds = Math.max(promise[field]!, provided(declaration.plan(request)));
-          return { ...request, promise: { ...request.promise, [field]: seconds } };
+          const seconds = Math.max(guarantees[field]!, provided(declaration.plan(request)));
+          return { ...request, guarantees: { ...request.guarantees, [field]: seconds } };
         },
       },
     ],
@@ -80,9 +80,9 @@ export function objectiveEdits<Request extends CommonRequest>(declaration: Decla
 }
 
 /** The weaker values of each guarantee, the strongest first. */
-const WEAKER_VALUES: Record<GuaranteeName, (promise: PromisePlan) => [Fix, Partial<PromisePlan>][]> = {
+const WEAKER_VALUES: Record<GuaranteeName, (guarantees: GuaranteeFacts) => [Fix, Partial<GuaranteeFacts>][]> = {
   survives: ({ survives }) => {
-    const node: [Fix, Partial<PromisePlan>] = [
+    const node: [Fix, Partial<GuaranteeFacts>] = [
       fix`lower the guarantee to survives: Failure.NODE`,
       { survives: Failure.NODE },
     ];
@@ -103,20 +103,20 @@ const WEAKER_VALUES: Record<GuaranteeName, (promise: PromisePlan) => [Fix, Parti
 
 /** Returns the edits that weaken a guarantee, in one list for each guarantee of the construct. */
 export function guaranteeEdits<Request extends CommonRequest>({
-  request: { promise },
+  request: { guarantees: declared },
   guarantees,
 }: Declaration<Request>): Edit<Request>[][] {
-  const isChange = (weaker: Partial<PromisePlan>) =>
+  const isChange = (weaker: Partial<GuaranteeFacts>) =>
     Object.entries(weaker).some(([field, value]) => {
-      const current = promise[field as keyof PromisePlan];
+      const current = declared[field as keyof GuaranteeFacts];
       return current !== undefined && current !== value;
     });
   return guarantees.map((name) =>
-    WEAKER_VALUES[name](promise)
+    WEAKER_VALUES[name](declared)
       .filter(([, weaker]) => isChange(weaker))
       .map(([words, weaker]) => ({
         fix: words,
-        apply: (request) => ({ ...request, promise: { ...request.promise, ...weaker } }),
+        apply: (request) => ({ ...request, guarantees: { ...request.guarantees, ...weaker } }),
       })),
   );
 }

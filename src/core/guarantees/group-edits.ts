@@ -38,7 +38,7 @@ export function groupEdits(plan: WorkloadPlan, group: GroupPlan): Edit<WorkloadP
     edit(fix`configure them to serve with ${servesWith}`, () => ({ servesWith })),
   );
   const spread =
-    plan.promise.survives === Failure.ZONE && group.spreadOver !== Domain.ZONE
+    plan.guarantees.survives === Failure.ZONE && group.spreadOver !== Domain.ZONE
       ? [edit(fix`configure the system to spread the copies over zones`, () => ({ spreadOver: Domain.ZONE }))]
       : [];
   return [podEdits(plan, group), copies, acknowledgements, serving, spread, placementEdits(plan, group)];
@@ -57,7 +57,9 @@ function podEdits(plan: WorkloadPlan, group: GroupPlan): Edit<WorkloadPlan>[] {
       withComponent(edited, component.name, ({ placement }) => ({
         replicas,
         placement: placement?.map((limit) =>
-          limit.over === Domain.ZONE ? { ...limit, atMost: Math.max(limit.atMost, zoneShare(plan, replicas)) } : limit,
+          limit.domain === Domain.ZONE
+            ? { ...limit, maxPods: Math.max(limit.maxPods, zoneShare(plan, replicas)) }
+            : limit,
         ),
       })),
   }));
@@ -67,15 +69,15 @@ function podEdits(plan: WorkloadPlan, group: GroupPlan): Edit<WorkloadPlan>[] {
 function placementEdits(plan: WorkloadPlan, group: GroupPlan): Edit<WorkloadPlan>[] {
   const [{ name }, ...others] = componentsOf(plan, group);
   if (others.length > 0) return [];
-  const over = plan.promise.survives === Failure.ZONE ? Domain.ZONE : Domain.HOST;
+  const domain = plan.guarantees.survives === Failure.ZONE ? Domain.ZONE : Domain.HOST;
   const atMost = ({ components }: WorkloadPlan) =>
-    over === Domain.ZONE ? zoneShare(plan, components.find((each) => each.name === name)!.replicas) : 1;
+    domain === Domain.ZONE ? zoneShare(plan, components.find((each) => each.name === name)!.replicas) : 1;
   return [
     {
-      fix: (edited) => suggestPlacement(name, over, atMost(edited)),
+      fix: (edited) => suggestPlacement(name, domain, atMost(edited)),
       apply: (edited) =>
         withComponent(edited, name, ({ placement = [] }) => ({
-          placement: [...placement, { over, atMost: atMost(edited), hard: true }],
+          placement: [...placement, { domain, maxPods: atMost(edited), required: true }],
         })),
     },
   ];

@@ -1,5 +1,5 @@
 import { Duration } from 'cdk8s';
-import { Failure, PromisePlan } from '../plan';
+import { Failure, GuaranteeFacts } from '../plan';
 
 /**
  * The guarantees of a workload. The library derives settings from them. Synthesis fails if a setting would break a
@@ -53,7 +53,7 @@ export interface Guarantees {
 }
 
 /** Fills in the defaults of the guarantees. */
-export function resolveGuarantees(guarantees: Guarantees = {}): PromisePlan {
+export function resolveGuarantees(guarantees: Guarantees = {}): GuaranteeFacts {
   const { survives = Failure.NODE, keepsAcknowledgedWrites = true, servesDuringMaintenance = true } = guarantees;
   return {
     survives,

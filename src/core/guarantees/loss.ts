@@ -4,7 +4,7 @@ import { ComponentPlan, Domain, Failure, GroupPlan, WorkloadPlan } from '../plan
 
 /** Returns the largest number of the component's pods that hard placements allow in one domain. */
 export function hardPlacementLimit(component: ComponentPlan, over: Domain): number | undefined {
-  const caps = (component.placement ?? []).filter((p) => p.hard && p.over === over).map((p) => p.atMost);
+  const caps = (component.placement ?? []).filter((p) => p.required && p.domain === over).map((p) => p.maxPods);
   return caps.length > 0 ? Math.min(...caps) : undefined;
 }
 

@@ -1,8 +1,8 @@
-import { AcceptedRiskPlan } from '../plan';
+import { AcceptedRisk } from '../plan';
 import { RuleViolation } from './rules/rule-definition';
 
 /** Whether a risk accepts a finding of its rule. A finding about a setting needs a risk that is limited to it. */
-export function riskCoversFinding({ settings }: AcceptedRiskPlan, finding: RuleViolation): boolean {
+export function riskCoversFinding({ settings }: AcceptedRisk, finding: RuleViolation): boolean {
   return finding.setting === undefined || (settings ?? []).some((limit) => isAboutSetting(finding, limit));
 }
 

@@ -7,7 +7,7 @@ import { isNamedRule, NAMED_RULES, needsLimit, unusedRiskProblem } from './named
 import { nearestWord } from './nearest';
 import { formatLimitedToCall, isAboutSetting, riskCoversFinding } from './risk-limits';
 import { RULES } from './rules';
-import { AcceptedRiskPlan, WorkloadPlan } from '../plan';
+import { AcceptedRisk, WorkloadPlan } from '../plan';
 import { GUARANTEES_CONTRADICTION } from './rules/guarantees-contradiction';
 import { RuleViolation, RuleDefinition } from './rules/rule-definition';
 import { findErrors, findViolations } from './violations';
@@ -50,7 +50,7 @@ export interface ObjectEdit {
 export function verifyPlan(plan: WorkloadPlan, path: string, options: VerifyOptions = {}): PlanVerification {
   const { rules = RULES, objectEdits = [], unpatched = plan, declaration = declarationOfPlan(unpatched) } = options;
   const dangling = validateComponentReferences(plan, path);
-  // The rules count the pods of the components that groups and budgets name, so these names must be correct.
+  // The rules count the pods of the components that groups and PDBs name, so these names must be correct.
   if (dangling.length > 0) {
     return { errors: dangling, warnings: [] };
   }
@@ -97,7 +97,7 @@ function unlimitedRiskErrors({ acceptedRisks }: WorkloadPlan, path: string): str
 }
 
 /** Returns a warning if a risk accepts no finding, or one for each of its limits that accepts none. */
-function unusedRiskWarnings(path: string, { rule, settings }: AcceptedRiskPlan, findings: RuleViolation[]): string[] {
+function unusedRiskWarnings(path: string, { rule, settings }: AcceptedRisk, findings: RuleViolation[]): string[] {
   const warning = (where: string) => formatMessage(unusedRiskProblem(path, rule, where));
   if (settings === undefined) return findings.length === 0 && !needsLimit(rule) ? [warning('here')] : [];
   const unused = settings.filter((limit) => !findings.some((finding) => isAboutSetting(finding, limit)));
@@ -132,7 +132,7 @@ function validateComponentReferences(plan: WorkloadPlan, path: string): string[]
   const names = plan.components.map((component) => component.name);
   const references = [
     ...plan.groups.map((group) => ({ what: `group ${group.name}`, components: group.components })),
-    ...plan.budgets.map((budget, i) => ({ what: `PDB ${i + 1}`, components: budget.components })),
+    ...plan.pdbs.map((pdb, i) => ({ what: `PDB ${i + 1}`, components: pdb.components })),
     ...plan.endpoints.map((endpoint) => ({ what: `endpoint ${endpoint.name}`, components: [endpoint.component] })),
   ];
   return references.flatMap(({ what, components }) =>

@@ -20,10 +20,10 @@ export function findErrors(rule: RuleDefinition, plan: WorkloadPlan): RuleViolat
  */
 function planForRule(rule: RuleDefinition, plan: WorkloadPlan): WorkloadPlan {
   const calculable =
-    plan.promise.survives !== Failure.ZONE ||
+    plan.guarantees.survives !== Failure.ZONE ||
     plan.site.zones.length > 1 ||
     plan.acceptedRisks.some((risk) => risk.rule === PLACEMENT_DOMAINS.id);
   return calculable || rule === PLACEMENT_DOMAINS
     ? plan
-    : { ...plan, promise: { ...plan.promise, survives: Failure.NODE } };
+    : { ...plan, guarantees: { ...plan.guarantees, survives: Failure.NODE } };
 }

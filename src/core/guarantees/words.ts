@@ -1,5 +1,5 @@
 import { Fix, fix } from './fix';
-import { Domain, Failure, GroupPlan, PromisePlan, SitePlan, WorkloadPlan } from '../plan';
+import { Domain, Failure, GroupPlan, GuaranteeFacts, SitePlan, WorkloadPlan } from '../plan';
 import { storeExample } from './store-example';
 
 /** The interval between checkpoints that a hint suggests, unless the RPO needs a shorter one. */
@@ -37,7 +37,7 @@ export function describeGroupPods(plan: WorkloadPlan, group: GroupPlan, noun = '
 
 /** The hint for the author of an engine to limit the pods of a component in each domain. */
 export function suggestPlacement(component: string, over: Domain, atMost: number): Fix {
-  return fix`place ${component} with { over: ${formatEnumConstant('Domain', over)}, atMost: ${atMost}, hard: true }`;
+  return fix`place ${component} with { domain: ${formatEnumConstant('Domain', over)}, maxPods: ${atMost}, required: true }`;
 }
 
 /** Returns how a value is written in a program: `Delivery.EXACTLY_ONCE`. */
@@ -63,8 +63,8 @@ export function describeLostDomain(failure: Failure): string {
 }
 
 /** The hint to lower the guarantee `survives` by one step. */
-export function suggestLowerSurvives(promise: PromisePlan): string {
-  return `lower the guarantee to survives: Failure.${promise.survives === Failure.ZONE ? 'NODE' : 'NONE'}`;
+export function suggestLowerSurvives(guarantees: GuaranteeFacts): string {
+  return `lower the guarantee to survives: Failure.${guarantees.survives === Failure.ZONE ? 'NODE' : 'NONE'}`;
 }
 
 /** Formats bytes, such as `1.5 GiB`. */

@@ -90,7 +90,7 @@ type Quantities = Partial<core.IResourceRequirements['limits']>;
 export type ResourceRequirements = With<core.IResourceRequirements, { limits?: Quantities; requests?: Quantities }>;
 export type Container = With<core.IContainer, { resources?: ResourceRequirements }>;
 
-/** `TolerationPlan.effect` is a public string, and is written as the user gave it. */
+/** `Toleration.effect` is a public string, and is written as the user gave it. */
 export type Toleration = With<core.IToleration, { effect?: string }>;
 export type PodSpec = With<
   core.IPodSpec,

@@ -6,7 +6,7 @@ import { checkImage } from '../props/image';
 import { imageName, IMAGES } from '../props/known-images';
 
 /** The port in the exporter's examples, which is commonly used. */
-export const JMX_EXPORTER_PORT: PortPlan = { name: 'metrics', number: 9404, audience: Audience.MONITORING };
+export const JMX_EXPORTER_PORT: PortPlan = { name: 'metrics', containerPort: 9404, audience: Audience.MONITORING };
 /** The path of the copied agent. Its folder is a separate volume. */
 export const AGENT_PATH = '/opt/jmx-exporter/agent.jar';
 
@@ -102,7 +102,7 @@ export function withJmxExporter(
 
 /** Returns the option of the JVM that starts the agent with a configuration file. */
 export function javaAgentOption(configurationPath: string): string {
-  return `-javaagent:${AGENT_PATH}=${JMX_EXPORTER_PORT.number}:${configurationPath}`;
+  return `-javaagent:${AGENT_PATH}=${JMX_EXPORTER_PORT.containerPort}:${configurationPath}`;
 }
 
 /** Returns the exporter's agent, which an init container copies. */

@@ -1,6 +1,6 @@
 import { Duration } from 'cdk8s';
 import { refuse } from '../guarantees/message';
-import { ScrapePlan, ScrapeWay } from '../plan';
+import { ScrapePlan, ScrapeDiscovery } from '../plan';
 import { nearestDurationCode } from '../props/hint-code';
 
 /**
@@ -35,22 +35,22 @@ export class Scrape {
    * @throws if the interval is not a whole number of seconds from 1 to 60
    */
   public static podMonitor(options: PodMonitorOptions = {}): Scrape {
-    const everySeconds = options.every?.toSeconds({ integral: false });
+    const intervalSeconds = options.every?.toSeconds({ integral: false });
     if (
-      everySeconds !== undefined &&
-      (!Number.isInteger(everySeconds) || everySeconds < 1 || everySeconds > MAX_INTERVAL_SECONDS)
+      intervalSeconds !== undefined &&
+      (!Number.isInteger(intervalSeconds) || intervalSeconds < 1 || intervalSeconds > MAX_INTERVAL_SECONDS)
     ) {
       refuse({
         path: 'Scrape.podMonitor',
         what: 'every',
-        got: `${everySeconds} s`,
+        got: `${intervalSeconds} s`,
         expected: `whole seconds from 1 to ${MAX_INTERVAL_SECONDS}, because the alerts need two scrapes in two minutes`,
-        change: `write every: ${nearestDurationCode(everySeconds, 'Duration.seconds(30)', 1, MAX_INTERVAL_SECONDS)}`,
+        change: `write every: ${nearestDurationCode(intervalSeconds, 'Duration.seconds(30)', 1, MAX_INTERVAL_SECONDS)}`,
       });
     }
     return new Scrape({
-      way: ScrapeWay.POD_MONITOR,
-      everySeconds,
+      discovery: ScrapeDiscovery.POD_MONITOR,
+      intervalSeconds,
       labels: options.labels,
     });
   }
@@ -61,7 +61,7 @@ export class Scrape {
    * listed in the `rule_files` of Prometheus.
    */
   public static annotations(): Scrape {
-    return new Scrape({ way: ScrapeWay.ANNOTATIONS });
+    return new Scrape({ discovery: ScrapeDiscovery.ANNOTATIONS });
   }
 
   private constructor(private readonly plan: ScrapePlan) {}

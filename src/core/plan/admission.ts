@@ -5,7 +5,7 @@ export interface LimitsSitePlan {
   /** The CPU limit, in thousandths of a core. A container that requests more has its request as the limit. */
   readonly cpuMillis: number;
   /** The disk space for logs and temporary files, in bytes. */
-  readonly diskBytes: number;
+  readonly ephemeralStorageBytes: number;
 }
 
 /**
@@ -26,13 +26,13 @@ export interface AdmissionSitePlan {
    * The lowest CPU request of a pod with anti-affinity, in thousandths of a core.
    * @default - any request
    */
-  readonly leastApartCpuMillis?: number;
+  readonly minAntiAffinityCpuMillis?: number;
   /**
    * The most ephemeral storage of a pod without accelerators, in bytes. Such a platform also uses the request of each
    * container as its limit.
    * @default - any size
    */
-  readonly mostDiskBytes?: number;
+  readonly maxEphemeralStorageBytes?: number;
   /**
    * Whether a pod with accelerators must select their model.
    * @default false

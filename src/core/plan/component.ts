@@ -1,11 +1,11 @@
-import { CheckPlan, FarewellPlan } from './check';
-import { CompanionPlan } from './companion';
-import { FinishPlan } from './finish';
-import { IdentityPlan } from './identity';
+import { ProbePlan, TerminationPlan } from './probe';
+import { SidecarPlan } from './sidecar';
+import { JobPlan } from './job';
+import { CloudIdentity } from './identity';
 import { DestinationPlan } from './network';
 import { ObjectStoreRequest } from './object-store';
 import { PlacementPlan } from './placement';
-import { PodPlan } from './pod';
+import { PodOptions } from './pod';
 import { PortPlan } from './port';
 import { PreparePlan } from './prepare';
 import { ProgramPlan } from './program';
@@ -16,11 +16,11 @@ import { UpdatePlan } from './update';
 import {
   BorrowedFilePlan,
   CaBundlePlan,
-  ConfigMountPlan,
+  ConfigMapMountPlan,
   FilePlan,
-  NodeFolderPlan,
+  HostPathPlan,
   SecretMountPlan,
-  SecretVariablePlan,
+  SecretVariable,
   SharedVolumePlan,
   VolumePlan,
 } from './volume';
@@ -29,19 +29,19 @@ import { WorkingFilesPlan } from './working-files';
 /**
  * Workload type of a component.
  */
-export enum ComponentLife {
+export enum ComponentKind {
   /** A StatefulSet: each pod has a stable name and its own volumes. */
-  MEMBER = 'member',
+  STATEFUL_SET = 'StatefulSet',
   /** A Deployment: all pods are interchangeable. */
-  STATELESS = 'stateless',
+  DEPLOYMENT = 'Deployment',
   /** A Job: the pods end when their work is done. Each pod has a stable index. */
-  RUN_TO_COMPLETION = 'run-to-completion',
+  JOB = 'Job',
 }
 
 /**
  * A permission on the Kubernetes API that the pods of a component need.
  */
-export interface PermissionPlan {
+export interface PolicyRule {
   /** API group, '' for the core group. */
   readonly apiGroup: string;
   /** Plural resource name, such as `configmaps`. */
@@ -81,19 +81,19 @@ export interface InitStepPlan {
    * Its permissions in the namespace. The main container gets no token for them.
    * @default - none
    */
-  readonly permissions?: PermissionPlan[];
+  readonly permissions?: PolicyRule[];
 }
 
 /**
  * A value that is known when a pod starts.
  */
-export enum PodFact {
+export enum PodField {
   /** The pod's name. */
   NAME = 'name',
   /** The pod's IP address. */
-  ADDRESS = 'address',
+  IP = 'ip',
   /** The name of the Job that owns the pod. */
-  JOB = 'job',
+  JOB_NAME = 'job-name',
 }
 
 /**
@@ -113,23 +113,23 @@ export interface ComponentPlan {
   /** Short name, such as `broker`. The names of the objects consist of the plan's name and this one. */
   readonly name: string;
   /** Workload type. */
-  readonly life: ComponentLife;
+  readonly kind: ComponentKind;
   /**
    * Identifies a run of a component whose Kubernetes object can't be changed. It is the last part of the object's name,
-   * so another run gets another object. Run-to-completion only.
+   * so another run gets another object. Jobs only.
    * @default - the workload has only one run
    */
   readonly run?: string;
   /**
    * The component that creates these pods. No workload object is rendered for them, and their persistent volumes are
-   * deleted with them. Stateless only.
+   * deleted with them. Deployments only.
    * @default - Kubernetes creates the pods
    */
   readonly launchedBy?: LauncherPlan;
   /** Number of pods, 1 or more. */
   readonly replicas: number;
   /**
-   * Whether its pods are stopped. Its volumes and all other objects stay. Run-to-completion has `finish.suspended`
+   * Whether its pods are stopped. Its volumes and all other objects stay. A Job has `job.suspended`
    * instead.
    * @default false
    */
@@ -162,10 +162,10 @@ export interface ComponentPlan {
    * value of that variable.
    * @default - the arguments of the image
    */
-  readonly entryPointArgs?: string[];
+  readonly args?: string[];
   /**
    * A text, such as `{member}`, that stands for the pod's name in `command`, `environment` and the commands of
-   * companions. It needs no shell in the image. Built-in objects only.
+   * sidecars. It needs no shell in the image. Built-in objects only.
    * @default - none
    */
   readonly namePlaceholder?: string;
@@ -173,14 +173,14 @@ export interface ComponentPlan {
    * The working directory of the command.
    * @default - that of the image
    */
-  readonly workingDirectory?: string;
+  readonly workingDir?: string;
   /**
    * The files that each pod finds in `workingDirectory`, which must be below /tmp.
    * @default - none
    */
   readonly workingFiles?: WorkingFilesPlan;
   /**
-   * A shell script of the user that runs before `command`, in its container. Run-to-completion only.
+   * A shell script of the user that runs before `command`, in its container. Jobs only.
    * @default - none
    */
   readonly setup?: string;
@@ -192,7 +192,7 @@ export interface ComponentPlan {
   readonly initSetup?: string;
   /**
    * A shell script that precedes `setup`. It appends the names of its functions to the variables `on_start`, `on_stop`
-   * and `on_end`. These run before `command`, before it gets SIGTERM, and after it. Run-to-completion only.
+   * and `on_end`. These run before `command`, before it gets SIGTERM, and after it. Jobs only.
    * @default - none
    */
   readonly runHooks?: string;
@@ -202,17 +202,17 @@ export interface ComponentPlan {
    */
   readonly initStep?: InitStepPlan;
   /**
-   * Processes that run beside the main one in each pod. Built-in objects only, and not for run-to-completion.
+   * Processes that run beside the main one in each pod. Built-in objects only, and not for Jobs.
    * @default - none
    */
-  readonly companions?: CompanionPlan[];
+  readonly sidecars?: SidecarPlan[];
   /**
    * The user's program that the component runs.
    * @default - none: the component runs the system itself
    */
   readonly program?: ProgramPlan;
   /** Numeric user and group ID of the processes, never 0. */
-  readonly user: number;
+  readonly runAsUser: number;
   /**
    * The name of that user, if programs look it up in /etc/passwd, as PostgreSQL and Hadoop do. Where the platform
    * assigns another id, an init container adds an entry with this name. The image needs bash for that.
@@ -225,7 +225,7 @@ export interface ComponentPlan {
   readonly ports: PortPlan[];
   /**
    * Whether each pod has a Service with its name, whose address stays the same when the pod is replaced. It is for
-   * systems that identify members by their IP address. Members on built-in objects only.
+   * systems that identify members by their IP address. Built-in StatefulSets only.
    * @default false
    */
   readonly stableAddresses?: boolean;
@@ -240,10 +240,10 @@ export interface ComponentPlan {
    */
   readonly environment?: Record<string, string>;
   /**
-   * Environment variables with values that are known when the pod starts: `{ POD_IP: PodFact.ADDRESS }`.
+   * Environment variables with values that are known when the pod starts: `{ POD_IP: PodField.ADDRESS }`.
    * @default - none
    */
-  readonly podVariables?: Record<string, PodFact>;
+  readonly fieldRefs?: Record<string, PodField>;
   /**
    * Environment variables that copy the value of another variable when the command starts, unless they are already set:
    * `{ NODE_RANK: 'PET_NODE_RANK' }`.
@@ -251,18 +251,18 @@ export interface ComponentPlan {
    */
   readonly copiedVariables?: Record<string, string>;
   /**
-   * Environment variables whose values contain `{index}`, a placeholder for the pod's index. Run-to-completion with
+   * Environment variables whose values contain `{index}`, a placeholder for the pod's index. Jobs with
    * indexes only.
    * @default - none
    */
   readonly indexedEnvironment?: Record<string, string>;
   /**
-   * How the pods find each other and divide the work. Run-to-completion with indexes only.
+   * How the pods find each other and divide the work. Jobs with indexes only.
    * @default - each pod works independently
    */
   readonly ranks?: RanksPlan;
   /**
-   * Independent trials, one for each index. Run-to-completion with indexes and a command only; `finish.attempts`
+   * Independent trials, one for each index. Jobs with indexes and a command only; `job.backoffLimit`
    * applies to each trial.
    * @default - the component is not a sweep
    */
@@ -271,7 +271,7 @@ export interface ComponentPlan {
    * Environment variables with values from Secrets.
    * @default - none
    */
-  readonly secretVariables?: SecretVariablePlan[];
+  readonly secretVariables?: SecretVariable[];
   /**
    * Settings of the system that apply with built-in objects and with operators. An operator uses only these.
    * @default - none
@@ -324,7 +324,7 @@ export interface ComponentPlan {
   readonly volumes?: VolumePlan[];
   /**
    * Values that the persistent volumes are created with and that can't change later, such as `{ racks: 'a b c' }`.
-   * `cdk8s-data check` stops a change of them. Members only.
+   * `cdk8s-data check` stops a change of them. StatefulSets only.
    * @default - none
    */
   readonly fixedOnDisk?: Record<string, string>;
@@ -337,7 +337,7 @@ export interface ComponentPlan {
    * Folders of the node that are mounted read-only. Built-in objects and the controllers of training jobs only.
    * @default - none
    */
-  readonly nodeFolders?: NodeFolderPlan[];
+  readonly hostPaths?: HostPathPlan[];
   /**
    * Secrets that are mounted as files.
    * @default - none
@@ -352,12 +352,12 @@ export interface ComponentPlan {
    * ConfigMaps that are mounted as files but not created by this component. The pods start when the ConfigMaps exist.
    * @default - none
    */
-  readonly configs?: ConfigMountPlan[];
+  readonly configMaps?: ConfigMapMountPlan[];
   /**
    * The cloud identity (such as an IAM role) that the pods use.
    * @default - none
    */
-  readonly identity?: IdentityPlan;
+  readonly identity?: CloudIdentity;
   /**
    * The object stores that the pods connect to, for egress rules.
    * @default - none
@@ -382,23 +382,23 @@ export interface ComponentPlan {
    * Permissions on the Kubernetes API.
    * @default - none, and the pods get no token
    */
-  readonly permissions?: PermissionPlan[];
+  readonly permissions?: PolicyRule[];
   /**
    * Readiness probe. It succeeds when the pod is a full member again. Later runs in the same process are cheap and
    * local.
    * @default - the pod is ready as soon as it runs
    */
-  readonly gate?: CheckPlan;
+  readonly readinessProbe?: ProbePlan;
   /**
    * Liveness probe. If it fails, the container is restarted. It must not depend on other pods.
    * @default - none: the container is restarted only if its process ends
    */
-  readonly alive?: CheckPlan;
+  readonly livenessProbe?: ProbePlan;
   /**
    * The preStop hook and the termination grace period.
    * @default - no hook, and the 30 seconds of Kubernetes
    */
-  readonly farewell?: FarewellPlan;
+  readonly termination?: TerminationPlan;
   /**
    * Limits on how many pods run on one node or in one zone.
    * @default - no limits
@@ -409,55 +409,55 @@ export interface ComponentPlan {
    * gets a node decides the value.
    * @default - none
    */
-  readonly togetherBy?: string;
+  readonly affinityTopologyKey?: string;
   /**
    * A node label, such as that of the node pool. All pods run on nodes with one value of it, which no other workload
-   * with `exclusiveBy` uses. It replaces `togetherBy` and the limit of one pod for each node.
+   * with `exclusiveTopologyKey` uses. It replaces `affinityTopologyKey` and the limit of one pod for each node.
    * @default - none
    */
-  readonly exclusiveBy?: string;
+  readonly exclusiveTopologyKey?: string;
   /** How a changed pod template is rolled out. */
   readonly update: UpdatePlan;
   /**
-   * When the work counts as done or failed. Run-to-completion only.
+   * When the work counts as done or failed. Jobs only.
    * @default - done when all indexes are done, with 6 attempts
    */
-  readonly finish?: FinishPlan;
+  readonly job?: JobPlan;
   /**
    * The user's additions to the pods.
    * @default - none
    */
-  readonly pod?: PodPlan;
+  readonly pod?: PodOptions;
   /**
-   * Ordinals of members that are being drained before they are removed. Members only.
+   * Ordinals of members that are being drained before they are removed. StatefulSets only.
    * @default - none
    */
   readonly draining?: number[];
   /**
-   * Whether each member holds all data, so that members can be removed without being drained. Members only.
+   * Whether each member holds all data, so that members can be removed without being drained. StatefulSets only.
    * @default false
    */
   readonly fullCopies?: boolean;
   /**
    * Whether the volumes only hold a copy of state that is stored in another system, so that members can be added and
-   * removed freely. Members only.
+   * removed freely. StatefulSets only.
    * @default false
    */
   readonly restoresState?: boolean;
   /**
-   * Whether the API server refuses to remove members that were not in `draining` before. Members only.
+   * Whether the API server refuses to remove members that were not in `draining` before. StatefulSets only.
    * @default false
    */
   readonly drainsFirst?: boolean;
   /**
    * The members' own record of which of them own data. With `drainsFirst`, the API server refuses to list these in
-   * `draining`, and to remove them. Members only.
+   * `draining`, and to remove them. StatefulSets only.
    * @default - none: the declaration is trusted
    */
   readonly memberRecord?: MemberRecordPlan;
   /**
    * Whether the API server refuses to restart a Ready member for a changed template while another member is not Ready.
-   * Members only.
+   * StatefulSets only.
    * @default false
    */
   readonly guardedRollout?: boolean;

@@ -17,7 +17,7 @@ export enum EndpointRole {
 /**
  * How the pods that have the role of an endpoint are selected.
  */
-export enum RoleTold {
+export enum MemberSelection {
   /** All ready pods have the role. */
   ALL = 'all',
   /**
@@ -65,9 +65,9 @@ export interface EndpointPlan {
   /** Which members of the component serve it. */
   readonly role: EndpointRole;
   /** How these members are selected. */
-  readonly told: RoleTold;
+  readonly selectedBy: MemberSelection;
   /**
-   * The label and its value that select the pods. Only with `told: LABEL`.
+   * The label and its value that select the pods. Only with `selectedBy: LABEL`.
    * @default - none
    */
   readonly label?: Record<string, string>;

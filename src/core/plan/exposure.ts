@@ -1,7 +1,7 @@
 /**
  * How an endpoint is exposed to clients outside of the Kubernetes cluster.
  */
-export enum ExposedBy {
+export enum ExposureType {
   /** By a load balancer of the platform. */
   LOAD_BALANCER = 'load-balancer',
   /** By a port on every node. */
@@ -16,7 +16,7 @@ export enum ExposedBy {
  */
 export interface ExposurePlan {
   /** The type of exposure. */
-  readonly by: ExposedBy;
+  readonly type: ExposureType;
   /**
    * The host name that clients connect to. The certificate contains it. With the role EACH, `{ordinal}` is a
    * placeholder for the member's ordinal.

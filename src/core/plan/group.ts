@@ -116,19 +116,19 @@ export interface GroupPlan {
    * restart with it.
    * @default - limited only by the attempts of the components
    */
-  readonly startOvers?: number;
+  readonly maxRestarts?: number;
   /**
    * The scheduler or queue that starts the members together or not at all (gang scheduling). Only for groups that need
    * all members.
    * @default - none: some members may hold resources while they wait for others
    */
-  readonly startedTogetherBy?: string;
+  readonly gangScheduler?: string;
 }
 
 /**
  * The number of pods that may be evicted at the same time (a PodDisruptionBudget).
  */
-export interface BudgetPlan {
+export interface PdbPlan {
   /** Names of the components that are counted together. Each component is in at most one PodDisruptionBudget (PDB). */
   readonly components: string[];
   /** The number of pods that may be down at the same time, 1 or more. */
@@ -137,5 +137,5 @@ export interface BudgetPlan {
    * Whether pods that are not ready may always be evicted, because they never hold the only copy of any data.
    * @default false
    */
-  readonly evictsUnready?: boolean;
+  readonly evictsUnhealthyPods?: boolean;
 }

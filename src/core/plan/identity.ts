@@ -1,7 +1,7 @@
 /**
  * A cloud identity, which gives the pods of a component access to services of the platform without keys.
  */
-export interface IdentityPlan {
+export interface CloudIdentity {
   /**
    * Annotations of the ServiceAccount.
    * @default - none

@@ -1,7 +1,7 @@
 /**
  * How Prometheus finds the pods.
  */
-export enum ScrapeWay {
+export enum ScrapeDiscovery {
   /** By a PodMonitor, which the Prometheus operator reads. Alerts are rendered as a PrometheusRule. */
   POD_MONITOR = 'pod-monitor',
   /**
@@ -15,12 +15,12 @@ export enum ScrapeWay {
  */
 export interface ScrapePlan {
   /** How the pods are found. */
-  readonly way: ScrapeWay;
+  readonly discovery: ScrapeDiscovery;
   /**
    * Seconds between two scrapes.
    * @default - the interval of the Prometheus server
    */
-  readonly everySeconds?: number;
+  readonly intervalSeconds?: number;
   /**
    * Labels of the PodMonitor and the PrometheusRule, by which a Prometheus server selects them.
    * @default - none

@@ -2,7 +2,7 @@
  * The destinations outside of a workload that its pods may connect to, in namespaces that deny egress by default.
  * Addresses are ranges (CIDR), such as `10.0.0.0/28`.
  */
-export interface EgressPlan {
+export interface EgressOptions {
   /**
    * The addresses of DNS servers besides the pods in `kube-system` and `openshift-dns`, which are always allowed.
    * NodeLocal DNSCache needs its address, usually `169.254.20.10/32`, and that of the Service `kube-dns`.

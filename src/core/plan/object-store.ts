@@ -1,4 +1,4 @@
-import { IdentityPlan } from './identity';
+import { CloudIdentity } from './identity';
 
 /**
  * The API of an object store.
@@ -68,7 +68,7 @@ export interface ObjectStoreRequest {
    * The cloud identity of the pods.
    * @default - the identity that the platform assigns to their ServiceAccount by default
    */
-  readonly identity?: IdentityPlan;
+  readonly identity?: CloudIdentity;
   /**
    * Access keys instead of a cloud identity. S3 only.
    * @default - none

@@ -13,11 +13,11 @@ export enum Domain {
  */
 export interface PlacementPlan {
   /** The failure domain. */
-  readonly over: Domain;
+  readonly domain: Domain;
   /** The largest number of pods of the component in one domain, 1 or more. */
-  readonly atMost: number;
+  readonly maxPods: number;
   /** Whether a pod stays pending if it would exceed the limit. Otherwise the limit is only a preference. */
-  readonly hard: boolean;
+  readonly required: boolean;
   /**
    * Whether the pods are spread evenly over all zones of the site, so that the pod template does not depend on their
    * number. `atMost` must be the even share. While a zone is down, only pods that keep the spread even can start. Hard

@@ -1,10 +1,10 @@
-import { IdentityPlan } from './identity';
-import { SecretVariablePlan } from './volume';
+import { CloudIdentity } from './identity';
+import { SecretVariable } from './volume';
 
 /**
  * A taint that the pods of a component tolerate.
  */
-export interface TolerationPlan {
+export interface Toleration {
   /**
    * The taint's key.
    * @default - every taint
@@ -25,7 +25,7 @@ export interface TolerationPlan {
 /**
  * A condition on a label of nodes, as in `matchExpressions` of a Kubernetes node affinity.
  */
-export interface NodeRequirementPlan {
+export interface NodeSelectorRequirement {
   /** The label's key. */
   readonly key: string;
   /** `In`, `NotIn`, `Exists`, `DoesNotExist`, `Gt` or `Lt`. A node without the label matches `NotIn`. */
@@ -40,7 +40,7 @@ export interface NodeRequirementPlan {
 /**
  * A folder with the keys of a Secret or a ConfigMap as read-only files. Specify either `secretName` or `configMapName`.
  */
-export interface PodMountPlan {
+export interface PodMount {
   /**
    * The absolute path of the folder. Strimzi needs one below `/mnt`. CloudNativePG needs `/projected`, or one below it
    * together with `keys`.
@@ -66,7 +66,7 @@ export interface PodMountPlan {
 /**
  * The user's additions to the pods of a component, which apply with built-in objects and with operators.
  */
-export interface PodPlan {
+export interface PodOptions {
   /**
    * Extra labels. The four app.kubernetes.io labels can't be overridden.
    * @default - none
@@ -87,12 +87,12 @@ export interface PodPlan {
    * permit each zone that the guarantees count on.
    * @default - any node
    */
-  readonly nodeAffinity?: NodeRequirementPlan[];
+  readonly nodeAffinity?: NodeSelectorRequirement[];
   /**
    * Taints that the pods tolerate.
    * @default - none
    */
-  readonly tolerations?: TolerationPlan[];
+  readonly tolerations?: Toleration[];
   /**
    * Name of a PriorityClass.
    * @default - the cluster's default
@@ -113,12 +113,12 @@ export interface PodPlan {
    * Extra environment variables of the main container, with values from Secrets in the namespace of the pods.
    * @default - none
    */
-  readonly secretVariables?: SecretVariablePlan[];
+  readonly secretVariables?: SecretVariable[];
   /**
    * Files from Secrets and ConfigMaps in the main container.
    * @default - none
    */
-  readonly mounts?: PodMountPlan[];
+  readonly mounts?: PodMount[];
   /**
    * Extra containers, each as in `containers` of a Kubernetes pod spec. For a sidecar that ends with its Job, use
    * `addedInitContainers`.
@@ -160,5 +160,5 @@ export interface PodPlan {
    * Kafka Connect and `Operator`.
    * @default - the identity of the object stores, if they have one
    */
-  readonly cloudIdentity?: IdentityPlan;
+  readonly cloudIdentity?: CloudIdentity;
 }

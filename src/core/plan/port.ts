@@ -19,7 +19,7 @@ export interface PortPlan {
   /** Name in the pod and its Services: at most 15 lower-case characters. */
   readonly name: string;
   /** Port number, 1 to 65535. */
-  readonly number: number;
+  readonly containerPort: number;
   /** The clients that may connect. */
   readonly audience: Audience;
   /**

@@ -1,4 +1,4 @@
-import { TolerationPlan } from './pod';
+import { Toleration } from './pod';
 
 /**
  * A group of nodes to which a queue assigns work, such as a ResourceFlavor of Kueue.
@@ -14,7 +14,7 @@ export interface QueueFlavor {
    * `Exists`.
    * @default - none
    */
-  readonly tolerations?: TolerationPlan[];
+  readonly tolerations?: Toleration[];
 }
 
 /**
@@ -24,7 +24,7 @@ export interface QueuePlan {
   /** Its name. */
   readonly name: string;
   /** The queue controller, such as `kueue`. */
-  readonly keptBy: string;
+  readonly controller: string;
   /** Whether it starts all pods of a workload together or none of them. */
   readonly startsTogether: boolean;
   /** The kinds of work that it can suspend, as API group and kind in lower case: `batch/job`, `kubeflow.org/tfjob`. */
@@ -66,5 +66,5 @@ export interface QueuePlan {
    * The name of the scheduler that places the pods.
    * @default - the default scheduler of Kubernetes
    */
-  readonly scheduler?: string;
+  readonly schedulerName?: string;
 }

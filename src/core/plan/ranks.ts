@@ -1,4 +1,4 @@
-import { PodPlan } from './pod';
+import { PodOptions } from './pod';
 import { ResourcePlan } from './resources';
 
 /**
@@ -27,7 +27,7 @@ export interface RolePlan {
    * run on nodes with devices.
    * @default - the additions of the component
    */
-  readonly pod?: PodPlan;
+  readonly pod?: PodOptions;
 }
 
 /**
@@ -35,9 +35,9 @@ export interface RolePlan {
  */
 export interface ElasticPlan {
   /** The smallest number of pods: 1 or more. */
-  readonly fewest: number;
+  readonly minReplicas: number;
   /** The largest number of pods: at least `fewest`. */
-  readonly most: number;
+  readonly maxReplicas: number;
   /** How often the remaining pods may restart the work with new ones. */
   readonly restarts: number;
 }

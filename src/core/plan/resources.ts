@@ -33,10 +33,10 @@ export interface ResourcePlan {
    * Disk space in bytes that is requested on the node for volumes that are deleted with the pod.
    * @default - no request
    */
-  readonly diskBytes?: number;
+  readonly ephemeralStorageBytes?: number;
   /**
    * Extended resources by name, such as `nvidia.com/gpu`. The values are whole numbers; request and limit are equal.
    * @default - none
    */
-  readonly devices?: Record<string, string>;
+  readonly extendedResources?: Record<string, string>;
 }

@@ -1,6 +1,6 @@
 import { AdmissionSitePlan } from './admission';
-import { EgressPlan, ServiceMesh } from './network';
-import { PodPlan, TolerationPlan } from './pod';
+import { EgressOptions, ServiceMesh } from './network';
+import { PodOptions, Toleration } from './pod';
 
 /**
  * Annotations of Services by which a platform configures its load balancers.
@@ -36,7 +36,7 @@ export interface NodesSitePlan {
    * Taints that these nodes may have.
    * @default - none
    */
-  readonly taints?: TolerationPlan[];
+  readonly taints?: Toleration[];
 }
 
 /**
@@ -136,7 +136,7 @@ export interface SitePlan {
    * The destinations of egress rules.
    * @default - no egress rules are written
    */
-  readonly egress?: EgressPlan;
+  readonly egress?: EgressOptions;
   /**
    * The service mesh that the pods leave. `pods` already contains the labels and annotations for that.
    * @default - none
@@ -211,7 +211,7 @@ export interface SitePlan {
    * The additions to all pods. A request for a plan already contains them in its `pods`.
    * @default - none
    */
-  readonly pods?: PodPlan;
+  readonly pods?: PodOptions;
   /**
    * The registry of all default images. A request for a plan already contains it in its `imageRegistry`.
    * @default - the registries of the projects

@@ -1,18 +1,18 @@
-import { PermissionPlan } from './component';
-import { IdentityPlan } from './identity';
+import { PolicyRule } from './component';
+import { CloudIdentity } from './identity';
 import { DestinationPlan } from './network';
 import { ObjectStoreRequest } from './object-store';
-import { PodPlan } from './pod';
-import { BorrowedFilePlan, ConfigMountPlan, FilePlan, SecretMountPlan, SecretVariablePlan, VolumePlan } from './volume';
+import { PodOptions } from './pod';
+import { BorrowedFilePlan, ConfigMapMountPlan, FilePlan, SecretMountPlan, SecretVariable, VolumePlan } from './volume';
 
 /**
  * When a task runs.
  */
-export enum TaskWhen {
+export enum TaskKind {
   /** Once. A changed task is a new object, and runs again. */
-  ONCE = 'once',
+  JOB = 'Job',
   /** On a schedule. */
-  SCHEDULE = 'schedule',
+  CRON_JOB = 'CronJob',
 }
 
 /**
@@ -26,7 +26,7 @@ export enum Duty {
   /** Creates the Secrets that contain passwords. */
   PASSWORDS = 'passwords',
   /** Rebalances data between the members. */
-  SPREAD = 'spread',
+  REBALANCE = 'rebalance',
   /** Raises the version of the stored data and the protocol, after all members run the new binaries. */
   STATE_VERSION = 'state-version',
   /** Applies settings that can change while the system runs. */
@@ -43,14 +43,14 @@ export interface TaskPlan {
   /** Short name, such as `topics`. The name of the Kubernetes object ends with a hash of the task. */
   readonly name: string;
   /** When it runs. */
-  readonly when: TaskWhen;
+  readonly kind: TaskKind;
   /**
    * The work that the task does, if an operator can do the same.
    * @default - none: only renderers that run tasks support it
    */
   readonly duty?: Duty;
   /**
-   * A cron schedule. Only with `when: SCHEDULE`.
+   * A cron schedule. Only with `kind: CRON_JOB`.
    * @default - none
    */
   readonly schedule?: string;
@@ -61,7 +61,7 @@ export interface TaskPlan {
   readonly timeZone?: string;
   /**
    * Whether a run starts although an earlier one has not ended. Otherwise a pod on a lost node blocks the schedule
-   * until it is removed. Only with `when: SCHEDULE`.
+   * until it is removed. Only with `kind: CRON_JOB`.
    * @default false
    */
   readonly concurrent?: boolean;
@@ -70,7 +70,7 @@ export interface TaskPlan {
   /** The command and its arguments. */
   readonly command: string[];
   /** Numeric user and group ID. */
-  readonly user: number;
+  readonly runAsUser: number;
   /**
    * The name of that user, if programs look it up in /etc/passwd. See `userName` of a component. Not with `job`.
    * @default - the programs need no entry
@@ -90,11 +90,11 @@ export interface TaskPlan {
    */
   readonly scratch?: VolumePlan;
   /**
-   * Seconds after which a finished Job is deleted with its pods. Only with `when: SCHEDULE`, because a GitOps tool
+   * Seconds after which a finished Job is deleted with its pods. Only with `kind: CRON_JOB`, because a GitOps tool
    * would create another Job again.
    * @default - until later runs displace it
    */
-  readonly keptSeconds?: number;
+  readonly ttlSecondsAfterFinished?: number;
   /**
    * CPU request in thousandths of a core. There is no limit. Without a request, the container gets CPU time last, and a
    * namespace with a quota on requests rejects it.
@@ -116,7 +116,7 @@ export interface TaskPlan {
    * Names of the ConfigMaps that the task creates and other pods wait for.
    * @default - none
    */
-  readonly leaves?: string[];
+  readonly createdConfigMaps?: string[];
   /**
    * Names of the Secrets that the task creates. Synthesis warns if anything else writes to them.
    * @default - none
@@ -133,12 +133,12 @@ export interface TaskPlan {
    * ConfigMaps that are mounted as files but not created by this task.
    * @default - none
    */
-  readonly configs?: ConfigMountPlan[];
+  readonly configMaps?: ConfigMapMountPlan[];
   /**
    * Environment variables with values from Secrets. Not with `job`.
    * @default - none
    */
-  readonly secretVariables?: SecretVariablePlan[];
+  readonly secretVariables?: SecretVariable[];
   /**
    * Files that are copied from other images.
    * @default - none
@@ -148,7 +148,7 @@ export interface TaskPlan {
    * The cloud identity (such as an IAM role) that the pods use. Not with `job`.
    * @default - none
    */
-  readonly identity?: IdentityPlan;
+  readonly identity?: CloudIdentity;
   /**
    * The object stores that the pods connect to, for egress rules.
    * @default - none
@@ -163,18 +163,18 @@ export interface TaskPlan {
    * Permissions on the Kubernetes API.
    * @default - none, and the pods get no token
    */
-  readonly permissions?: PermissionPlan[];
+  readonly permissions?: PolicyRule[];
   /**
    * Number of retries after a failed run.
    * @default 6
    */
-  readonly attempts?: number;
+  readonly backoffLimit?: number;
   /**
    * Seconds after which the task is stopped and counts as failed. Without it, a scheduled run that hangs blocks all
    * later ones. Not with `job`.
    * @default - no limit
    */
-  readonly deadlineSeconds?: number;
+  readonly activeDeadlineSeconds?: number;
   /**
    * Exit codes after which the task is not retried.
    * @default - none
@@ -183,14 +183,14 @@ export interface TaskPlan {
   /**
    * Whether only the newest version of the task may run. The file `/etc/task/current/name` contains the name of the
    * newest Job and is updated while the task runs. The variable `CURRENT_TASK` contains the name of the task's own Job.
-   * Only with `when: ONCE`.
+   * Only with `kind: JOB`.
    * @default false
    */
   readonly exclusive?: boolean;
   /**
    * The name of a Job that runs this task and others in one pod, in turns. The task's command is then
    * `bash /etc/task/files/<name>.sh`. Variables that several of these tasks set must have equal values. Only with
-   * `when: ONCE`.
+   * `kind: JOB`.
    * @default - a separate Job with the task's name
    */
   readonly job?: string;
@@ -203,7 +203,7 @@ export interface TaskPlan {
    * Whether a NetworkPolicy refuses all connections to its pods.
    * @default false
    */
-  readonly closed?: boolean;
+  readonly deniesIngress?: boolean;
   /**
    * Names of the component ports that the task connects to.
    * @default - none
@@ -214,5 +214,5 @@ export interface TaskPlan {
    * and the identity are ignored.
    * @default - none
    */
-  readonly pod?: PodPlan;
+  readonly pod?: PodOptions;
 }

@@ -1,11 +1,11 @@
 /**
  * How a changed pod template is rolled out.
  */
-export enum UpdateOrder {
+export enum UpdateStrategy {
   /** One pod after the other. The next pod is restarted when the previous one is ready. */
-  SERIAL = 'serial',
+  ROLLING_UPDATE = 'rolling-update',
   /** All pods of the component are stopped, then the new ones start. */
-  ALL_AT_ONCE = 'all-at-once',
+  RECREATE = 'recreate',
   /** New pods start before old pods stop. */
   SURGE = 'surge',
   /** The pods are never updated. A changed template creates a new object. */
@@ -17,7 +17,7 @@ export enum UpdateOrder {
  */
 export interface UpdatePlan {
   /** The order in which pods are replaced. */
-  readonly order: UpdateOrder;
+  readonly strategy: UpdateStrategy;
   /**
    * A hint what to declare so that a change takes effect, if it is not rolled out automatically: a clause that begins
    * with a verb, `write ...`. It becomes part of the manifests.
@@ -28,7 +28,7 @@ export interface UpdatePlan {
    * Seconds that a pod must be ready before it counts as available (`minReadySeconds`).
    * @default 0
    */
-  readonly settleSeconds?: number;
+  readonly minReadySeconds?: number;
   /**
    * Whether running members keep their pod template until a later change releases them. The construct sets it for
    * `holdRestarts`.

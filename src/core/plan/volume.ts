@@ -15,7 +15,7 @@ export interface VolumePlan {
    */
   readonly bytes?: number;
   /** Whether the volume is persistent (a PVC) or deleted with the pod (an emptyDir). */
-  readonly durable: boolean;
+  readonly persistent: boolean;
   /**
    * Whether the PVC is kept when the component is scaled in or deleted. Persistent volumes only.
    * @default true
@@ -68,7 +68,7 @@ export interface SharedVolumePlan {
   /** Name of the volume in the pod. */
   readonly name: string;
   /** The name of a PVC of the plan. */
-  readonly claim: string;
+  readonly claimName: string;
   /** Absolute mount path. */
   readonly path: string;
   /**
@@ -87,7 +87,7 @@ export interface SharedVolumePlan {
  * A folder of the node that a component reads, such as the libraries of a driver. The pod security level `baseline`
  * refuses such pods.
  */
-export interface NodeFolderPlan {
+export interface HostPathPlan {
   /** Name of the volume in the pod. */
   readonly name: string;
   /** Absolute path on the node. The pod waits until the folder exists. */
@@ -99,7 +99,7 @@ export interface NodeFolderPlan {
 /**
  * A ConfigMap that is mounted as files but not created with the component. The pods wait until it exists.
  */
-export interface ConfigMountPlan {
+export interface ConfigMapMountPlan {
   /** Name of the volume in the pod. */
   readonly name: string;
   /** The ConfigMap's name. */
@@ -110,7 +110,7 @@ export interface ConfigMountPlan {
    * Whether a task of the workload creates it before this component is deployed.
    * @default false
    */
-  readonly left?: boolean;
+  readonly createdByTask?: boolean;
   /**
    * Whether the pods start without it. Its files appear when it is created.
    * @default false
@@ -121,7 +121,7 @@ export interface ConfigMountPlan {
 /**
  * An environment variable with a value from a Secret.
  */
-export interface SecretVariablePlan {
+export interface SecretVariable {
   /** The variable's name. */
   readonly name: string;
   /** The Secret's name. */
@@ -145,7 +145,7 @@ export interface FilePlan {
   readonly rolls?: boolean;
   /**
    * Whether running pods see changes of the file in `<runPath>/live`, usually within two minutes. A change then
-   * restarts no pod. Components only, and not for run-to-completion.
+   * restarts no pod. Components only, and not for Jobs.
    * @default false
    */
   readonly live?: boolean;

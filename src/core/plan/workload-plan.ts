@@ -5,14 +5,14 @@ import { ComponentPlan } from './component';
 import { ContentPlan, PrincipalPlan } from './content';
 import { EndpointPlan } from './endpoint';
 import { FlowPlan } from './flow';
-import { BudgetPlan, GroupPlan } from './group';
+import { PdbPlan, GroupPlan } from './group';
 import { MonitoringPlan } from './monitoring';
 import { OperationPlan } from './operation';
-import { AcceptedRiskPlan, ConflictPlan, PromisePlan } from './promise';
+import { AcceptedRisk, ConflictPlan, GuaranteeFacts } from './guarantees';
 import { QueuePlan } from './queue';
 import { SitePlan } from './site';
 import { SitePairPlan } from './site-pair';
-import { SpreadPlan } from './spread';
+import { RebalancePlan } from './rebalance';
 import { TaskPlan } from './task';
 
 /**
@@ -65,7 +65,7 @@ export interface WorkloadPlan {
    */
   readonly summary?: string;
   /** The guarantees. */
-  readonly promise: PromisePlan;
+  readonly guarantees: GuaranteeFacts;
   /** The platform for which the plan is made. */
   readonly site: SitePlan;
   /**
@@ -109,7 +109,7 @@ export interface WorkloadPlan {
    */
   readonly scriptImage?: string;
   /** Limits on how many pods may be evicted at the same time. */
-  readonly budgets: BudgetPlan[];
+  readonly pdbs: PdbPlan[];
   /** The addresses that clients use. */
   readonly endpoints: EndpointPlan[];
   /** The certificates that the workload and its clients need. */
@@ -136,7 +136,7 @@ export interface WorkloadPlan {
    * The speed of a rebalance. With built-in objects a task applies it.
    * @default - the default of the renderer
    */
-  readonly spread?: SpreadPlan;
+  readonly rebalance?: RebalancePlan;
   /**
    * Its backups.
    * @default - none
@@ -169,7 +169,7 @@ export interface WorkloadPlan {
    */
   readonly changes?: Record<string, string>;
   /** Rules that may be violated, each with a reason. */
-  readonly acceptedRisks: AcceptedRiskPlan[];
+  readonly acceptedRisks: AcceptedRisk[];
   /** Explicit settings that contradict a guarantee. */
   readonly conflicts: ConflictPlan[];
 }

@@ -1,6 +1,6 @@
 import { PlatformOptions } from './options';
 import { refuse } from '../guarantees/message';
-import { PodPlan, SitePlan } from '../plan';
+import { PodOptions, SitePlan } from '../plan';
 import { checkImageReplacements, checkImageRegistry } from '../props/image';
 import {
   checkPodsProp,
@@ -15,7 +15,7 @@ import {
 
 /** The props of a construct for which its platform has defaults. */
 export interface InheritedProps {
-  readonly pods?: PodPlan;
+  readonly pods?: PodOptions;
   readonly imageRegistry?: string;
 }
 
@@ -63,9 +63,9 @@ export function withPlatformDefaults<Props extends InheritedProps>(path: string,
  */
 export function withoutShadowedVariables(
   { pods: defaults }: SitePlan,
-  pod: PodPlan | undefined,
+  pod: PodOptions | undefined,
   takenNames: string[],
-): PodPlan | undefined {
+): PodOptions | undefined {
   if (defaults === undefined || pod === undefined) return pod;
   const plain = Object.entries(pod.environment ?? {}).filter(
     ([name, value]) => !(takenNames.includes(name) && defaults.environment?.[name] === value),
@@ -81,7 +81,7 @@ export function withoutShadowedVariables(
  * Returns the variables and files for pods that only support a workload, such as a pooler: those that the platform
  * declares, with the values of the construct. The construct's other variables are meant for its servers.
  */
-export function helperPodOptions({ pods: defaults }: SitePlan, pod: PodPlan | undefined): PodPlan {
+export function helperPodOptions({ pods: defaults }: SitePlan, pod: PodOptions | undefined): PodOptions {
   const names = variableNames(defaults);
   return {
     environment: Object.fromEntries(Object.entries(pod?.environment ?? {}).filter(([name]) => names.includes(name))),

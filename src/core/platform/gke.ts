@@ -54,7 +54,7 @@ export interface GkeProps extends PlatformOptions {
  * https://cloud.google.com/kubernetes-engine/docs/concepts/autopilot-resource-requests
  */
 const AUTOPILOT: Partial<PlatformFacts> = {
-  admission: { leastApartCpuMillis: 500, mostDiskBytes: 10 * GIB, needsAcceleratorModel: true },
+  admission: { minAntiAffinityCpuMillis: 500, maxEphemeralStorageBytes: 10 * GIB, needsAcceleratorModel: true },
   defaults: { checkSharedVolumes: true, containerLimits: {} },
 };
 

@@ -39,7 +39,8 @@ const MIN_DISK_BYTES = 64 * MIB;
 export function resolveContainerLimits(path: string, limits: ContainerLimits): LimitsSitePlan {
   const what = 'containerLimits';
   const { cpuLimitMillis: cpuMillis = 1000 } = resolveResources(path, { cpu: { limit: limits.cpu } }, what);
-  const diskBytes = resolveDiskBytes(path, { ephemeralStorage: { limit: limits.ephemeralStorage } }, what) ?? GIB;
+  const ephemeralStorageBytes =
+    resolveDiskBytes(path, { ephemeralStorage: { limit: limits.ephemeralStorage } }, what) ?? GIB;
   if (!(cpuMillis >= MIN_CPU_MILLIS)) {
     refuse({
       path,
@@ -49,17 +50,17 @@ export function resolveContainerLimits(path: string, limits: ContainerLimits): L
       change: `write cpu: Cpu.millis(${MIN_CPU_MILLIS})`,
     });
   }
-  if (!(diskBytes >= MIN_DISK_BYTES)) {
+  if (!(ephemeralStorageBytes >= MIN_DISK_BYTES)) {
     const expected = `${inWords(MIN_DISK_BYTES)} or more, because logs count too`;
     refuse({
       path,
       what: `${what}.ephemeralStorage`,
-      got: inWords(diskBytes),
+      got: inWords(ephemeralStorageBytes),
       expected,
       change: `write ephemeralStorage: Size.mebibytes(${MIN_DISK_BYTES / MIB})`,
     });
   }
-  return { cpuMillis: Math.round(cpuMillis), diskBytes };
+  return { cpuMillis: Math.round(cpuMillis), ephemeralStorageBytes };
 }
 
 /** Returns the declared CPU limit of a container, or else that of the platform, which is never below the request. */
@@ -79,7 +80,7 @@ export function warnOfDiskLimit(path: string, { admission }: SitePlan, what: str
   warn('platform/disk-limit', {
     path,
     what,
-    problem: `the platform limits the disk to ${inWords(admission.limits.diskBytes)}, so a pod is evicted if its ${data} is larger`,
+    problem: `the platform limits the disk to ${inWords(admission.limits.ephemeralStorageBytes)}, so a pod is evicted if its ${data} is larger`,
     change: `write ephemeralStorage: { limit: Size.gibibytes(8) } in ${what}, with the size that it needs`,
   });
 }
@@ -89,6 +90,7 @@ export function warnOfDiskLimit(path: string, { admission }: SitePlan, what: str
  * accelerators.
  */
 export function admittedVolumeBytes({ admission }: SitePlan, requestedBytes: number): number {
-  const availableBytes = (admission?.mostDiskBytes ?? Infinity) - (admission?.limits?.diskBytes ?? 0);
+  const availableBytes =
+    (admission?.maxEphemeralStorageBytes ?? Infinity) - (admission?.limits?.ephemeralStorageBytes ?? 0);
   return availableBytes > 0 ? Math.min(requestedBytes, availableBytes) : requestedBytes;
 }

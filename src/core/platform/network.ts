@@ -1,6 +1,6 @@
 import { PlatformOptions } from './options';
 import { refuse } from '../guarantees/message';
-import { EgressPlan, PodPlan, ServiceMesh, SitePlan } from '../plan';
+import { EgressOptions, PodOptions, ServiceMesh, SitePlan } from '../plan';
 import { isAddressRange, addressRangesCode } from '../props/address-range';
 import { mergePodOptions } from '../props/pod';
 import { registerIfToken } from '../props/tokens';
@@ -19,7 +19,7 @@ export const NO_WAYPOINT = { 'istio.io/use-waypoint': 'none' };
  * which the policies can tell apart. Between two pods of a mesh, one tunnel carries all ports.
  * https://istio.io/latest/docs/ambient/usage/networkpolicy, https://linkerd.io/2/common-errors/network-policy
  */
-const MESH_OPT_OUT: Record<ServiceMesh, PodPlan> = {
+const MESH_OPT_OUT: Record<ServiceMesh, PodOptions> = {
   [ServiceMesh.ISTIO]: {
     labels: { 'istio.io/dataplane-mode': 'none', 'sidecar.istio.io/inject': 'false', ...NO_WAYPOINT },
   },
@@ -42,7 +42,7 @@ export function resolveNetworkOptions(
   };
 }
 
-function checkEgress(path: string, egress: EgressPlan): EgressPlan {
+function checkEgress(path: string, egress: EgressOptions): EgressOptions {
   // A rule with an empty list of addresses allows all. That of DNS always has two namespaces.
   checkRanges(path, 'dnsAddresses', egress.dnsAddresses, 0);
   checkRanges(path, 'apiServerAddresses', egress.apiServerAddresses, 1);

@@ -1,6 +1,6 @@
 import { Duration, Size } from 'cdk8s';
 import { ContainerLimits } from './limits';
-import { EgressPlan, PodPlan, ServiceMesh } from '../plan';
+import { EgressOptions, PodOptions, ServiceMesh } from '../plan';
 
 /**
  * The CPU and memory that pods can request on a node: its `allocatable` resources, less the requests of DaemonSets.
@@ -49,7 +49,7 @@ export interface PlatformOptions {
    *
    * @default - no egress rules
    */
-  readonly egress?: EgressPlan;
+  readonly egress?: EgressOptions;
 
   /**
    * The service mesh in the namespaces of the workloads. The library's pods leave it, so that their NetworkPolicies
@@ -142,7 +142,7 @@ export interface PlatformOptions {
    *
    * @default - none
    */
-  readonly pods?: PodPlan;
+  readonly pods?: PodOptions;
 
   /**
    * Registry, with an optional path, that replaces the one of all default images: `registry.example.com/mirror`. The

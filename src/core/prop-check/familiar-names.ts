@@ -55,7 +55,7 @@ export const FAMILIAR_NAMES: Readonly<Record<string, Readonly<Record<string, Fam
     limits: resourceBound('limit'),
     requests: resourceBound('request'),
   },
-  PodPlan: {
+  PodOptions: {
     env: { prop: 'environment', example: "{ TZ: 'UTC' }" },
     secretEnvironment: { prop: 'secretVariables', example: "[{ name: 'TOKEN', secretName: 'login', key: 'token' }]" },
     volumes: { prop: 'addedVolumes', example: '[...]' },

@@ -4,7 +4,7 @@ import { Construct } from 'constructs';
 import { suggestValidSpelling } from './hint-code';
 import { InvalidValue, refuse } from '../guarantees/message';
 import { Risk } from '../guarantees/risk';
-import { AcceptedRiskPlan } from '../plan';
+import { AcceptedRisk } from '../plan';
 import { isNamespaceName } from './namespace';
 
 /**
@@ -64,6 +64,6 @@ export function resolveConstructName(scope: Construct, id: string, prop: string,
 }
 
 /** Returns the accepted risks as plain data. */
-export function resolveAcceptedRisks(risks: Risk[] = []): AcceptedRiskPlan[] {
+export function resolveAcceptedRisks(risks: Risk[] = []): AcceptedRisk[] {
   return risks.map(({ rule, reason, settings }) => ({ rule: rule.id, reason, settings }));
 }

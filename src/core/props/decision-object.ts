@@ -5,7 +5,7 @@ import { suggestValidSpelling } from './hint-code';
 import { formatValue } from './values';
 import { refuse } from '../guarantees/message';
 import type * as k8s from '../manifests/k8s';
-import { AcceptedRiskPlan, ExposedBy, IdentityPlan, ObjectStoreKind, ObjectStoreRequest, WorkloadPlan } from '../plan';
+import { AcceptedRisk, ExposureType, CloudIdentity, ObjectStoreKind, ObjectStoreRequest, WorkloadPlan } from '../plan';
 import { withoutUndefined } from '../plan/absent';
 
 /** The label of the ConfigMaps that `cdk8s-data decide` reads, and the key of their data. */
@@ -40,7 +40,7 @@ export interface Declaration {
   readonly restoreSeconds?: number;
   /** True if a drill restores the backups regularly. */
   readonly drills?: boolean;
-  readonly acceptedRisks: AcceptedRiskPlan[];
+  readonly acceptedRisks: AcceptedRisk[];
   /** The parts of the declaration that only one provider supports. */
   readonly ties: string[];
 }
@@ -63,7 +63,7 @@ export function declareDecision(scope: Construct, options: DecisionOptions, work
   const { path } = scope.node;
   const { kind, plan, operator } = workload;
   checkOptions(path, options);
-  const installed = operator?.operatorName ?? plan.queue?.keptBy;
+  const installed = operator?.operatorName ?? plan.queue?.controller;
   if (installed !== undefined && options.mayInstallOperators === false) {
     refuse({
       path,
@@ -72,7 +72,7 @@ export function declareDecision(scope: Construct, options: DecisionOptions, work
       change: 'remove one of them',
     });
   }
-  const { recoveryPointSeconds, recoveryTimeSeconds } = plan.promise;
+  const { recoveryPointSeconds, recoveryTimeSeconds } = plan.guarantees;
   if (
     kind === 'cluster' &&
     options.data === DataRole.CACHE &&
@@ -96,7 +96,7 @@ export function declareDecision(scope: Construct, options: DecisionOptions, work
       workload,
     ),
     operator: operator && { name: operator.operatorName, version: operator.version },
-    queue: plan.queue?.keptBy,
+    queue: plan.queue?.controller,
     restoreSeconds: plan.backup?.restoresSeconds,
     drills: plan.backup?.drill && true,
     acceptedRisks: plan.acceptedRisks,
@@ -115,7 +115,7 @@ export function declareDecision(scope: Construct, options: DecisionOptions, work
 }
 
 function decisionAnswers(options: DecisionOptions, { plan, replicas, needs }: DecidedWorkload): Record<string, string> {
-  const { promise, site, acceptedRisks, pair } = plan;
+  const { guarantees, site, acceptedRisks, pair } = plan;
   const { data, onCall, knows, mayInstallOperators, mayBeManaged, grows } = options;
   const duration = (seconds?: number) => (seconds === undefined ? 'unlimited' : `${seconds}s`);
   const list = (items: string[] = []) => items.join(',') || 'none';
@@ -126,11 +126,11 @@ function decisionAnswers(options: DecisionOptions, { plan, replicas, needs }: De
     mayInstallOperators,
     mayBeManaged,
     grows,
-    survives: promise.survives,
-    keepsAcknowledgedWrites: promise.keepsAcknowledgedWrites,
-    servesDuringMaintenance: promise.servesDuringMaintenance,
-    recoveryPoint: duration(promise.recoveryPointSeconds),
-    recoveryTime: duration(promise.recoveryTimeSeconds),
+    survives: guarantees.survives,
+    keepsAcknowledgedWrites: guarantees.keepsAcknowledgedWrites,
+    servesDuringMaintenance: guarantees.servesDuringMaintenance,
+    recoveryPoint: duration(guarantees.recoveryPointSeconds),
+    recoveryTime: duration(guarantees.recoveryTimeSeconds),
     replicas,
     zones: site.zones.length || undefined,
     needs: list(pair ? [SECOND_SITE] : needs),
@@ -155,7 +155,7 @@ function checkOptions(path: string, { name }: DecisionOptions): void {
 function providerTies(plan: WorkloadPlan): string[] {
   const { components, site, endpoints, backup } = plan;
   const volumes = [
-    ...components.flatMap((component) => component.volumes ?? []).filter(({ durable }) => durable),
+    ...components.flatMap((component) => component.volumes ?? []).filter(({ persistent }) => persistent),
     ...(plan.claims ?? []),
   ];
   const identities = [...components.map(({ identity }) => identity), backup?.store.identity];
@@ -165,7 +165,7 @@ function providerTies(plan: WorkloadPlan): string[] {
         storageClass === undefined ? [] : [`the storage class ${storageClass}`],
       ),
       ...identities.flatMap(identityTies),
-      ...(endpoints.some(({ exposure }) => exposure?.by === ExposedBy.LOAD_BALANCER)
+      ...(endpoints.some(({ exposure }) => exposure?.type === ExposureType.LOAD_BALANCER)
         ? ['the annotations of the load balancers']
         : []),
       ...(components.some(({ interruptible }) => interruptible) ? ['the labels and taints of spot nodes'] : []),
@@ -174,7 +174,7 @@ function providerTies(plan: WorkloadPlan): string[] {
   ];
 }
 
-function identityTies(identity?: IdentityPlan): string[] {
+function identityTies(identity?: CloudIdentity): string[] {
   return Object.keys(identity?.annotations ?? {}).map((annotation) => `the cloud identity in ${annotation}`);
 }
 

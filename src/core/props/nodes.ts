@@ -1,9 +1,9 @@
 import { refuse } from '../guarantees/message';
-import { PodPlan, SitePlan } from '../plan';
+import { PodOptions, SitePlan } from '../plan';
 import { findSelectedValues } from '../plan/node-labels';
 
 /** Returns the node selector and the tolerations for interruptible nodes (spot nodes). */
-export function spotNodePlacement(path: string, { platform, interruptible }: SitePlan): PodPlan {
+export function spotNodePlacement(path: string, { platform, interruptible }: SitePlan): PodOptions {
   if (!interruptible) {
     refuse({
       path,
@@ -27,12 +27,12 @@ export const DO_NOT_DISRUPT = { 'karpenter.sh/do-not-disrupt': 'true' };
 export const KARPENTER_SPOT = { 'karpenter.sh/capacity-type': 'spot' };
 
 /** Returns the pod options with Karpenter's `do-not-disrupt` annotation, unless the user has set it. */
-export function withDoNotDisrupt(pod: PodPlan | undefined): PodPlan {
+export function withDoNotDisrupt(pod: PodOptions | undefined): PodOptions {
   return { ...pod, annotations: { ...DO_NOT_DISRUPT, ...pod?.annotations } };
 }
 
 /** Whether pods require the labels of the platform's spot nodes, or of Karpenter's. */
-export function selectsSpotNodes({ interruptible }: SitePlan, pod: PodPlan | undefined): boolean {
+export function selectsSpotNodes({ interruptible }: SitePlan, pod: PodOptions | undefined): boolean {
   const selects = (labels: Record<string, string> = {}) =>
     Object.keys(labels).length > 0 &&
     Object.entries(labels).every(([key, value]) => findSelectedValues(pod, key)?.every((one) => one === value));
@@ -40,6 +40,6 @@ export function selectsSpotNodes({ interruptible }: SitePlan, pod: PodPlan | und
 }
 
 /** Returns the prop by which pods select spot nodes, for messages. */
-export function spotSelectingProp(site: SitePlan, pod: PodPlan | undefined): string {
+export function spotSelectingProp(site: SitePlan, pod: PodOptions | undefined): string {
   return selectsSpotNodes(site, { nodeSelector: pod?.nodeSelector }) ? 'pods.nodeSelector' : 'pods.nodeAffinity';
 }

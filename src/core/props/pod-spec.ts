@@ -3,7 +3,7 @@ import { hasToken } from './tokens';
 import { formatValue } from './values';
 import { refuse } from '../guarantees/message';
 import { Fields, isMap } from '../manifests/value';
-import { PodPlan } from '../plan';
+import { PodOptions } from '../plan';
 
 /* The fields of `pods` that users write as in a Kubernetes pod spec. */
 
@@ -59,7 +59,7 @@ export function volumeTypes(volume: object): string[] {
 }
 
 /** Checks the added containers and volumes, the pull policy and the identity. */
-export function checkPodSpecFields(path: string, pods: PodPlan): void {
+export function checkPodSpecFields(path: string, pods: PodOptions): void {
   for (const format of LIST_FORMATS) checkList(path, pods[format.field] ?? [], format);
   checkPullPolicy(path, pods);
   checkIdentity(path, pods);
@@ -79,7 +79,7 @@ function checkList(path: string, list: Fields[], format: ListFormat): void {
   }
 }
 
-function checkPullPolicy(path: string, { pullImages }: PodPlan): void {
+function checkPullPolicy(path: string, { pullImages }: PodOptions): void {
   if (pullImages === undefined || PULL_POLICIES.includes(pullImages)) return;
   const normalize = (text: string) => text.replace(/[-_ ]/g, '').toLowerCase();
   const suggestion =
@@ -93,7 +93,7 @@ function checkPullPolicy(path: string, { pullImages }: PodPlan): void {
   });
 }
 
-function checkIdentity(path: string, { existingServiceAccount: account, cloudIdentity }: PodPlan): void {
+function checkIdentity(path: string, { existingServiceAccount: account, cloudIdentity }: PodOptions): void {
   if (account !== undefined && !(isObjectName(account) || hasToken(account))) {
     refuse({
       path,
@@ -131,7 +131,7 @@ export function isNativeSidecar(container: Fields | undefined): boolean {
 }
 
 /** Returns the additions with the native sidecars among the init containers, where Kubernetes expects them. */
-export function withNativeSidecars(pods: PodPlan): PodPlan {
+export function withNativeSidecars(pods: PodOptions): PodOptions {
   const { sidecars = [], addedInitContainers = [] } = pods;
   if (!sidecars.some(isNativeSidecar)) return pods;
   return {

@@ -5,7 +5,7 @@ import { hasToken } from './tokens';
 import { formatValue } from './values';
 import { Problem, refuse } from '../guarantees/message';
 import { Fields } from '../manifests/value';
-import { NodeRequirementPlan, PodMountPlan, PodPlan, TolerationPlan } from '../plan';
+import { NodeSelectorRequirement, PodMount, PodOptions, Toleration } from '../plan';
 import { reachedNames } from './variable-references';
 import { orNone, withoutUndefined } from '../plan/absent';
 
@@ -43,7 +43,7 @@ const REQUIREMENT_VALUES = [
   { operators: ['Gt', 'Lt'], fit: (values: string[]) => values.length === 1 && /^\d+$/.test(values[0]) },
 ];
 
-function checkNodeAffinity(path: string, requirements: NodeRequirementPlan[] = []): void {
+function checkNodeAffinity(path: string, requirements: NodeSelectorRequirement[] = []): void {
   const what = 'pods.nodeAffinity';
   for (const requirement of requirements) {
     const { key, operator, values = [] } = requirement;
@@ -64,7 +64,7 @@ function checkNodeAffinity(path: string, requirements: NodeRequirementPlan[] = [
 }
 
 /** @throws if an effect is not valid */
-export function checkTolerations(path: string, what: string, tolerations: TolerationPlan[]): void {
+export function checkTolerations(path: string, what: string, tolerations: Toleration[]): void {
   for (const { effect } of tolerations) {
     const isValid = effect === undefined || TAINT_EFFECTS.includes(effect);
     checker(path)(what, effect, isValid, `one of ${TAINT_EFFECTS.join(', ')}, or no effect for all of them`);
@@ -75,7 +75,7 @@ export function checkTolerations(path: string, what: string, tolerations: Tolera
  * Checks the user's additions to pods as the API server would. Custom resources of operators accept any values, and
  * then no pods are created.
  */
-export function checkPodsProp(path: string, pods: PodPlan | undefined): PodPlan | undefined {
+export function checkPodsProp(path: string, pods: PodOptions | undefined): PodOptions | undefined {
   const check = checker(path);
   const {
     labels = {},
@@ -123,7 +123,7 @@ const isName = (name: string) => isObjectName(name) || hasToken(name);
 const isKey = (key: string) => isSecretKey(key) && !/^\.\.|^\.$/.test(key);
 
 /** Checks the variables, files, volumes and containers, the node affinity, and the identity. */
-export function checkPodReferences(path: string, pods: PodPlan | undefined): void {
+export function checkPodReferences(path: string, pods: PodOptions | undefined): void {
   checkPodSpecFields(path, pods ?? {});
   checkNodeAffinity(path, pods?.nodeAffinity);
   const { secretVariables = [], mounts = [] } = pods ?? {};
@@ -164,7 +164,7 @@ export function checkPodReferences(path: string, pods: PodPlan | undefined): voi
 }
 
 /** Returns the requirement that a mount violates, if any. */
-function findUnmetMountRequirement(mount: PodMountPlan): string | undefined {
+function findUnmetMountRequirement(mount: PodMount): string | undefined {
   if (!isMountPath(mount.path)) {
     return 'a list of mounts, each with an absolute path without a final slash';
   }
@@ -180,7 +180,7 @@ function findUnmetMountRequirement(mount: PodMountPlan): string | undefined {
 }
 
 /** Returns the names of all variables, plain or from Secrets. */
-export function variableNames(pods: PodPlan | undefined): string[] {
+export function variableNames(pods: PodOptions | undefined): string[] {
   return [...Object.keys(pods?.environment ?? {}), ...(pods?.secretVariables ?? []).map(({ name }) => name)];
 }
 
@@ -188,7 +188,7 @@ export function variableNames(pods: PodPlan | undefined): string[] {
  * Merges additions to pods. The specific ones win for each key of a map, each variable, each mounted folder and each
  * named item.
  */
-export function mergePodOptions(general: PodPlan, specific: PodPlan = {}): PodPlan {
+export function mergePodOptions(general: PodOptions, specific: PodOptions = {}): PodOptions {
   const names = variableNames(specific);
   const paths = (specific.mounts ?? []).map(({ path }) => path);
   const inherited = Object.entries(general.environment ?? {}).filter(([name]) => !names.includes(name));
@@ -218,7 +218,7 @@ export function mergePodOptions(general: PodPlan, specific: PodPlan = {}): PodPl
 }
 
 /** Merges node selectors and node affinities. For each label, the specific conditions replace the general ones. */
-function mergeNodeSelection(general: PodPlan, { nodeSelector = {}, nodeAffinity = [] }: PodPlan): PodPlan {
+function mergeNodeSelection(general: PodOptions, { nodeSelector = {}, nodeAffinity = [] }: PodOptions): PodOptions {
   const isInAffinity = (label: string) => nodeAffinity.some(({ key }) => key === label);
   const labels = Object.entries(general.nodeSelector ?? {}).filter(([key]) => !isInAffinity(key));
   const requirements = (general.nodeAffinity ?? []).filter(({ key }) => !isInAffinity(key) && !(key in nodeSelector));
@@ -234,7 +234,7 @@ function mergeListsByKey(key: string, general: Fields[] = [], specific: Fields[]
 }
 
 /** Returns the additions without the containers and volumes that are meant for the main pods of a workload. */
-export function withoutAddedContainers(pods: PodPlan = {}): PodPlan {
+export function withoutAddedContainers(pods: PodOptions = {}): PodOptions {
   const { sidecars: _, addedInitContainers: __, addedVolumes: ___, addedVolumeMounts: ____, ...rest } = pods;
   return rest;
 }
@@ -248,8 +248,8 @@ export const IDENTITY_FIELDS = ['existingServiceAccount', 'cloudIdentity'] as co
 /** @throws if one of these fields is set, and is not an empty list */
 export function refusePodFields(
   path: string,
-  pods: PodPlan | undefined,
-  fields: readonly (keyof PodPlan)[],
+  pods: PodOptions | undefined,
+  fields: readonly (keyof PodOptions)[],
   reason: Pick<Problem, 'problem' | 'change'>,
 ): void {
   const field = fields.find((name) => Object.keys(pods?.[name] ?? {}).length > 0);

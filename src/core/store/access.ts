@@ -1,21 +1,21 @@
 import { refuse } from '../guarantees/message';
-import { IdentityPlan, ObjectStoreRequest, SecretVariablePlan, SitePlan } from '../plan';
+import { CloudIdentity, ObjectStoreRequest, SecretVariable, SitePlan } from '../plan';
 import { formatValue } from '../props/values';
 
 /** The keys and the cloud identity with which pods access object stores. */
 interface StoreAccess {
-  readonly secretVariables: SecretVariablePlan[];
-  readonly identity?: IdentityPlan;
+  readonly secretVariables: SecretVariable[];
+  readonly identity?: CloudIdentity;
 }
 
 /** Returns the access to all stores of the same pods. @throws if two stores need different keys or identities */
 export function resolveStoreCredentials(path: string, site: SitePlan, stores: ObjectStoreRequest[]): StoreAccess {
-  const secretVariables = new Map<string, SecretVariablePlan>();
+  const secretVariables = new Map<string, SecretVariable>();
   for (const variable of stores.flatMap(accessKeyVariables)) {
     checkSameInAllStores(path, variable.name, secretVariables.get(variable.name)?.secretName, variable.secretName);
     secretVariables.set(variable.name, variable);
   }
-  let identity: IdentityPlan | undefined;
+  let identity: CloudIdentity | undefined;
   for (const store of stores.filter((each) => each.identity)) {
     checkSameInAllStores(path, 'identity', identity && identityName(identity), identityName(store.identity!));
     identity = checkIdentitySupported(path, site, store.identity!);
@@ -24,11 +24,11 @@ export function resolveStoreCredentials(path: string, site: SitePlan, stores: Ob
 }
 
 /** Returns the role, client ID or account that the user wrote. */
-function identityName({ annotations = {} }: IdentityPlan): string {
+function identityName({ annotations = {} }: CloudIdentity): string {
   return Object.values(annotations).join(', ');
 }
 
-function accessKeyVariables({ keys }: ObjectStoreRequest): SecretVariablePlan[] {
+function accessKeyVariables({ keys }: ObjectStoreRequest): SecretVariable[] {
   return keys === undefined
     ? []
     : [
@@ -44,8 +44,8 @@ function accessKeyVariables({ keys }: ObjectStoreRequest): SecretVariablePlan[] 
 function checkIdentitySupported(
   path: string,
   { platform, identityAnnotations: supported }: SitePlan,
-  identity: IdentityPlan,
-): IdentityPlan {
+  identity: CloudIdentity,
+): CloudIdentity {
   const unsupported = Object.keys(identity.annotations ?? {}).find(
     (annotation) => supported && !supported.includes(annotation),
   );

@@ -4,7 +4,7 @@ import { FlowDirection, FlowEnd } from '../plan';
 
 /** Returns a store as a source. Files can be read again. */
 export function storeSource(name: string, store: StoreRequest): FlowConnection {
-  return { flow: { name, direction: FlowDirection.IN, end: FlowEnd.REPLAYABLE }, store, secrets: [], configs: [] };
+  return { flow: { name, direction: FlowDirection.IN, end: FlowEnd.REPLAYABLE }, store, secrets: [], configMaps: [] };
 }
 
 /**
@@ -13,5 +13,5 @@ export function storeSource(name: string, store: StoreRequest): FlowConnection {
  */
 export function storeSink(name: string, store: StoreRequest, client: FlowClient, declared?: SinkUse): FlowConnection {
   const use = declared ?? { end: client.storeSinkCapability ?? FlowEnd.PLAIN };
-  return { flow: { name, direction: FlowDirection.OUT, ...use }, store, secrets: [], configs: [] };
+  return { flow: { name, direction: FlowDirection.OUT, ...use }, store, secrets: [], configMaps: [] };
 }

@@ -42,7 +42,7 @@ export function sharedVolumePlans<P extends StoreMount>(
   const firstUses = mounted.filter((entry) => usesOf(entry)[0] === entry);
   return firstUses.map((entry, index) => ({
     name: volumeName(entry, index),
-    claim: entry.claim,
+    claimName: entry.claim,
     path: entry.mount,
     ...(usesOf(entry).some(({ store }) => store.volume!.mountAt !== undefined) && { pathIsChosen: true }),
     ...(usesOf(entry).every(({ readOnly }) => readOnly) && { readOnly: true }),

@@ -7,7 +7,7 @@ export function retainsData({ components, groups }: WorkloadPlan): boolean {
   const holders = groups.filter(({ holdsState, votes }) => holdsState && !votes).flatMap((group) => group.components);
   return components
     .filter(({ name }) => holders.includes(name))
-    .some(({ volumes = [] }) => volumes.some(({ durable, retain = true }) => durable && retain));
+    .some(({ volumes = [] }) => volumes.some(({ persistent, retain = true }) => persistent && retain));
 }
 
 /** Returns an object that Argo CD, Flux and Helm keep when it is removed from the manifests, if it is protected. */

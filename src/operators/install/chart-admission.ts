@@ -14,7 +14,7 @@ export function withChartLimits(
 ): Fields {
   if (!site.admission?.limits) return values;
   const minCpuMillis = JSON.stringify(values).includes('"podAntiAffinity"')
-    ? site.admission.leastApartCpuMillis
+    ? site.admission.minAntiAffinityCpuMillis
     : undefined;
   const withCpuAndDisk = resourcePaths.reduce(
     (all, path) =>

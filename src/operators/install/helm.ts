@@ -2,7 +2,7 @@ import { ApiObjectProps } from 'cdk8s';
 import { nullValues } from './chart-admission';
 import { refuse } from '../../core/guarantees/message';
 import type * as k8s from '../../core/manifests/k8s';
-import { PodPlan, SitePlan } from '../../core/plan';
+import { PodOptions, SitePlan } from '../../core/plan';
 import { orNone, withoutUndefined } from '../../core/plan/absent';
 import { refusePodFields } from '../../core/props/pod';
 import { withNodeRequirements } from '../../render/builtin/pods/node-affinity';
@@ -33,7 +33,7 @@ const OCI = 'oci://';
  */
 export function podChartValues(
   path: string,
-  pods: PodPlan | undefined,
+  pods: PodOptions | undefined,
   antiAffinity?: k8s.Affinity,
 ): Record<string, any> {
   if (pods?.sidecars?.length) {
@@ -62,18 +62,18 @@ export function podChartValues(
 }
 
 /** Returns the names of pull Secrets as chart values. */
-export function pullSecretValues(pods: PodPlan | undefined): Record<string, any> {
+export function pullSecretValues(pods: PodOptions | undefined): Record<string, any> {
   const { imagePullSecrets } = podSpecAdditions(pods);
   return imagePullSecrets ? { imagePullSecrets } : {};
 }
 
 /**
- * Rejects pod settings that the chart does not support. `names`: properties of `PodPlan`; `environment` includes
+ * Rejects pod settings that the chart does not support. `names`: properties of `PodOptions`; `environment` includes
  * `secretVariables`.
  */
 export function refuseUnsupportedByChart(
   path: string,
-  pods: PodPlan | undefined,
+  pods: PodOptions | undefined,
   ...names: ('annotations' | 'environment' | 'labels' | 'nodeAffinity' | 'priorityClass')[]
 ): void {
   const unsupported = [...names, ...(names.includes('environment') ? (['secretVariables'] as const) : [])];

@@ -11,7 +11,7 @@ import { checkNamespaceName, findCommonNamespace } from './watches';
 import { formatMessage, refuse, warn } from '../../core/guarantees/message';
 import { KubeObject } from '../../core/manifests/kube-object';
 import { PlannedObject } from '../../core/manifests/write/planned-object';
-import { PodPlan, SitePlan } from '../../core/plan';
+import { PodOptions, SitePlan } from '../../core/plan';
 import { InheritedProps, withPlatformDefaults } from '../../core/platform/defaults';
 import { Platform } from '../../core/platform/platform';
 import { chartNamespace } from '../../core/props/construct';
@@ -323,7 +323,7 @@ function refuseVendoredInstall(path: string, { constructName }: CatalogueEntry):
 }
 
 /** Rejects environment variables for which there are other props. */
-function checkEnvironment(path: string, entry: CatalogueEntry, pods: PodPlan | undefined): void {
+function checkEnvironment(path: string, entry: CatalogueEntry, pods: PodOptions | undefined): void {
   const reserved = variableNames(pods).find(
     (name) => name === entry.watch?.variable || entry.namespaceVariables?.includes(name),
   );

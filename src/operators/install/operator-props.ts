@@ -1,6 +1,6 @@
 import { ContainerResources } from 'cdk8s-plus-27';
 import { OperatorInstall } from './operator-install';
-import { PodPlan } from '../../core/plan';
+import { PodOptions } from '../../core/plan';
 import { Platform } from '../../core/platform/platform';
 
 /**
@@ -37,7 +37,7 @@ export interface InstalledOperatorProps {
    * not supported with Helm.
    * @default - the `pods` of the platform, with which these are merged
    */
-  readonly pods?: PodPlan;
+  readonly pods?: PodOptions;
   /**
    * Registry, with an optional path, that replaces the host of all images: `registry.example.com/mirror`.
    * @default - the `imageRegistry` of the platform, otherwise the registries of the release

@@ -46,7 +46,7 @@ export class KueueQueue implements IWorkQueue {
     const { flavors, priorityClass } = this.options;
     return {
       name: this.name,
-      keptBy: this.kueue.operatorName,
+      controller: this.kueue.operatorName,
       startsTogether: true,
       kinds: this.frameworks,
       addedBy: enableFrameworkHints(this.frameworks),

@@ -8,7 +8,7 @@ import { Scrape } from '../../core/metrics';
 import {
   Audience,
   CertificatePlan,
-  ComponentLife,
+  ComponentKind,
   ComponentPlan,
   Credentials,
   Domain,
@@ -16,13 +16,13 @@ import {
   EndpointRole,
   Failure,
   LossEffect,
-  PermissionPlan,
+  PolicyRule,
   PlacementPlan,
   PortPlan,
-  RoleTold,
+  MemberSelection,
   SitePlan,
   Takeover,
-  UpdateOrder,
+  UpdateStrategy,
   WorkloadPlan,
 } from '../../core/plan';
 import { checkImage } from '../../core/props/image';
@@ -41,8 +41,8 @@ const MEBIBYTE = 1024 * 1024;
  */
 const DEFAULT_USER_ID = 65532;
 /** The settings of the probes that kubebuilder generates. Source: config/manager/manager.yaml in the same project. */
-const LIVENESS_TIMING = { everySeconds: 20, timeoutSeconds: 1 };
-const READINESS_TIMING = { everySeconds: 10, timeoutSeconds: 1 };
+const LIVENESS_TIMING = { periodSeconds: 20, timeoutSeconds: 1 };
+const READINESS_TIMING = { periodSeconds: 10, timeoutSeconds: 1 };
 const DEFAULT_CERTIFICATE_PATH = '/tmp/k8s-webhook-server/serving-certs';
 /** The inputs for the plan of a controller. */
 interface ControllerRequest {
@@ -77,7 +77,7 @@ export function controllerPlan(request: ControllerRequest): WorkloadPlan {
     namespaceName,
     system: name,
     version: imageTagOrDigest(controller.image),
-    promise: {
+    guarantees: {
       survives: hasStandby ? Failure.NODE : Failure.NONE,
       keepsAcknowledgedWrites: false,
       servesDuringMaintenance: hasStandby,
@@ -95,7 +95,7 @@ export function controllerPlan(request: ControllerRequest): WorkloadPlan {
         lossOfOne: hasStandby ? LossEffect.NOTHING : LossEffect.PAUSE,
       },
     ],
-    budgets: hasStandby ? [{ components: [COMPONENT], maxUnavailable: 1, evictsUnready: true }] : [],
+    pdbs: hasStandby ? [{ components: [COMPONENT], maxUnavailable: 1, evictsUnhealthyPods: true }] : [],
     endpoints: controller.webhook ? [webhookEndpoint()] : [],
     certificates:
       request.webhookSecret === undefined ? [] : [webhookCertificate(name, namespaceName, request.webhookSecret)],
@@ -122,14 +122,14 @@ function controllerComponent(request: ControllerRequest, electsLeader: boolean, 
   const { path, name, controller, webhookSecret } = request;
   const { cpuMillis = 10, memoryBytes = 128 * MEBIBYTE, ...declared } = resolveResources(path, controller.resources);
   const { alivePath = '/healthz', readyPath = '/readyz' } = controller;
-  const httpProbe = (httpPath: string) => ({ command: [], http: { port: 'health', path: httpPath } });
+  const httpProbe = (httpPath: string) => ({ command: [], httpGet: { port: 'health', path: httpPath } });
   return {
     name: COMPONENT,
-    life: ComponentLife.STATELESS,
+    kind: ComponentKind.DEPLOYMENT,
     replicas,
     image: checkImage(path, 'controller.image', controller.image),
     command: controller.command,
-    user: controller.user ?? DEFAULT_USER_ID,
+    runAsUser: controller.user ?? DEFAULT_USER_ID,
     resources: { ...declared, cpuMillis, memoryBytes },
     ports: resolvePorts(path, controller),
     environment: controllerEnvironment(request, electsLeader),
@@ -157,10 +157,10 @@ function controllerComponent(request: ControllerRequest, electsLeader: boolean, 
       ...checkPermissions(path, 'permissions', controller.permissions),
       ...resolveGrants(path, controller),
     ],
-    alive: { ...httpProbe(alivePath), ...LIVENESS_TIMING },
-    gate: { ...httpProbe(readyPath), ...READINESS_TIMING },
+    livenessProbe: { ...httpProbe(alivePath), ...LIVENESS_TIMING },
+    readinessProbe: { ...httpProbe(readyPath), ...READINESS_TIMING },
     placement: replicas > 1 ? placementRules(request.site) : undefined,
-    update: { order: electsLeader ? UpdateOrder.SURGE : UpdateOrder.ALL_AT_ONCE },
+    update: { strategy: electsLeader ? UpdateStrategy.SURGE : UpdateStrategy.RECREATE },
     pod: controller.pods,
   };
 }
@@ -171,36 +171,38 @@ function controllerComponent(request: ControllerRequest, electsLeader: boolean, 
  */
 function placementRules(site: SitePlan): PlacementPlan[] {
   return [
-    { over: Domain.HOST, atMost: 1, hard: true },
-    ...(site.zones.length > 1 ? [{ over: Domain.ZONE, atMost: 1, hard: false }] : []),
+    { domain: Domain.HOST, maxPods: 1, required: true },
+    ...(site.zones.length > 1 ? [{ domain: Domain.ZONE, maxPods: 1, required: false }] : []),
   ];
 }
 
 function resolvePorts(path: string, { healthPort = 8081, metrics, webhook }: OperatorController): PortPlan[] {
   const ports: PortPlan[] = [
     // probes come from the pod's node, from which network policies always allow connections
-    { name: 'health', number: healthPort, audience: Audience.PEERS },
-    { name: 'metrics', number: metrics?.port ?? 8080, audience: Audience.MONITORING },
-    ...(webhook ? [{ name: WEBHOOK, number: webhook.port ?? 9443, audience: Audience.OUTSIDE }] : []),
+    { name: 'health', containerPort: healthPort, audience: Audience.PEERS },
+    { name: 'metrics', containerPort: metrics?.port ?? 8080, audience: Audience.MONITORING },
+    ...(webhook ? [{ name: WEBHOOK, containerPort: webhook.port ?? 9443, audience: Audience.OUTSIDE }] : []),
   ];
-  for (const { name, number } of ports) {
-    if (!Number.isInteger(number) || number < 1 || number > 65535) {
+  for (const { name, containerPort } of ports) {
+    if (!Number.isInteger(containerPort) || containerPort < 1 || containerPort > 65535) {
       refuse({
         path,
         what: `port ${name} of the controller`,
-        got: String(number),
+        got: String(containerPort),
         expected: 'a whole number from 1 to 65535',
         change: 'choose another port',
       });
     }
   }
-  const clash = ports.find(({ number }, at) => ports.findIndex((other) => other.number === number) !== at);
+  const clash = ports.find(
+    ({ containerPort }, at) => ports.findIndex((other) => other.containerPort === containerPort) !== at,
+  );
   if (clash) {
-    const first = ports.find(({ number }) => number === clash.number)!;
+    const first = ports.find(({ containerPort }) => containerPort === clash.containerPort)!;
     refuse({
       path,
       what: `port ${clash.name} of the controller`,
-      got: `${clash.number}, which is also the port ${first.name}`,
+      got: `${clash.containerPort}, which is also the port ${first.name}`,
       expected: 'a unique port',
       change: 'choose another port',
     });
@@ -279,7 +281,7 @@ function resolveCertificatePath(
       });
 }
 
-function checkPermissions(path: string, prop: string, permissions: PermissionPlan[] = []): PermissionPlan[] {
+function checkPermissions(path: string, prop: string, permissions: PolicyRule[] = []): PolicyRule[] {
   const withoutVerbs = permissions.find(({ verbs }) => verbs.length === 0);
   if (withoutVerbs) {
     refuse({
@@ -297,7 +299,7 @@ function checkPermissions(path: string, prop: string, permissions: PermissionPla
  * Returns the permissions of `grants`. Those without a scope apply to the watched namespaces, because the controller
  * creates its Roles there.
  */
-function resolveGrants(path: string, { grants, watchedNamespaces: namespaces }: OperatorController): PermissionPlan[] {
+function resolveGrants(path: string, { grants, watchedNamespaces: namespaces }: OperatorController): PolicyRule[] {
   const defaultScope = namespaces ? { namespaces } : { clusterWide: true };
   return checkPermissions(path, 'grants', grants).map((permission) =>
     permission.namespaces || permission.clusterWide ? permission : { ...permission, ...defaultScope },
@@ -347,7 +349,7 @@ function webhookEndpoint(): EndpointPlan {
     component: COMPONENT,
     port: WEBHOOK,
     role: EndpointRole.ANY,
-    told: RoleTold.ALL,
+    selectedBy: MemberSelection.ALL,
     encrypted: true,
     credentials: Credentials.NONE,
   };

@@ -4,7 +4,7 @@ import { AdmissionWebhook, MutatingWebhook } from './admission-webhook';
 import { CustomResource } from './custom-resource';
 import { Certificates } from '../../core/certificates';
 import { Scrape } from '../../core/metrics';
-import { PermissionPlan, PodPlan } from '../../core/plan';
+import { PolicyRule, PodOptions } from '../../core/plan';
 
 /**
  * The metrics endpoint of the controller, and how Prometheus collects from it.
@@ -135,14 +135,14 @@ export interface OperatorController {
    * Additional RBAC permissions. Without `namespaces` or `clusterWide` they apply to the controller's own namespace.
    * @default - none
    */
-  readonly permissions?: PermissionPlan[];
+  readonly permissions?: PolicyRule[];
   /**
    * RBAC permissions that the controller grants to others with the Roles that it owns. The controller gets them too,
    * because the API server lets it grant only permissions that it has. Without `namespaces` or `clusterWide` they apply
    * to the namespaces in which it reconciles custom resources.
    * @default - none
    */
-  readonly grants?: PermissionPlan[];
+  readonly grants?: PolicyRule[];
   /**
    * Whether the controller writes Events.
    * @default true
@@ -162,7 +162,7 @@ export interface OperatorController {
    * Additional settings of the pods.
    * @default - the `pods` of the platform, with which these are merged
    */
-  readonly pods?: PodPlan;
+  readonly pods?: PodOptions;
   /**
    * The port for liveness and readiness probes, over plain HTTP.
    * @default 8081

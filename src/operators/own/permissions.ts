@@ -1,7 +1,7 @@
 import { ApiResource } from 'cdk8s-plus-27';
 import { ResourceScope } from './custom-resource';
 import { ResolvedResource } from './definition';
-import { PermissionPlan } from '../../core/plan';
+import { PolicyRule } from '../../core/plan';
 
 /* The minimum RBAC permissions for the kinds that a controller declares, with the reason for the verbs. */
 
@@ -62,7 +62,7 @@ export interface ControllerAccess {
   readonly controllerNamespace: string;
 }
 
-export function controllerPermissions(access: ControllerAccess): PermissionPlan[] {
+export function controllerPermissions(access: ControllerAccess): PolicyRule[] {
   const {
     resources,
     owns,
@@ -88,7 +88,7 @@ export function controllerPermissions(access: ControllerAccess): PermissionPlan[
         ],
       }
     : scopeFor(false);
-  const onCustomResources = resources.flatMap(({ group: apiGroup, kind, plural, scope }): PermissionPlan[] => {
+  const onCustomResources = resources.flatMap(({ group: apiGroup, kind, plural, scope }): PolicyRule[] => {
     const permissionScope = scopeFor(scope === ResourceScope.CLUSTER);
     return [
       {
@@ -109,7 +109,7 @@ export function controllerPermissions(access: ControllerAccess): PermissionPlan[
     ...distinctResources(watches)
       .filter((resource) => !owned.has(resourceKey(resource)))
       .map((resource) => ({ resource, verbs: READ_VERBS })),
-  ].map(({ resource: { apiGroup, resourceType }, verbs }): PermissionPlan => ({
+  ].map(({ resource: { apiGroup, resourceType }, verbs }): PolicyRule => ({
     apiGroup,
     resource: resourceType,
     verbs,

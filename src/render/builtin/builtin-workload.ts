@@ -11,7 +11,7 @@ import { drainGuard } from './admission-policies/drain-guard';
 import { rolloutGuard } from './admission-policies/rollout-guard';
 import { scaleInGuard } from './admission-policies/scale-in-guard';
 import { deployment } from './controllers/deployment';
-import { checkBudgets, disruptionBudget } from './controllers/disruption-budget';
+import { checkPdbs, podDisruptionBudget } from './controllers/pod-disruption-budget';
 import { statefulSet } from './controllers/stateful-set';
 import { initStepRoles } from './init-containers/init-step';
 import { needsBootstrapDecision, hasFiles, readsZoneFromNode } from './init-containers/prepare-container';
@@ -41,7 +41,7 @@ import { refuse } from '../../core/guarantees/message';
 import type * as k8s from '../../core/manifests/k8s';
 import { asItems } from '../../core/manifests/value';
 import { PlannedObject } from '../../core/manifests/write/planned-object';
-import { ComponentLife, ComponentPlan, TaskPlan, WorkloadPlan } from '../../core/plan';
+import { ComponentKind, ComponentPlan, TaskPlan, WorkloadPlan } from '../../core/plan';
 
 /**
  * Renders a plan as built-in Kubernetes objects, in the order in which they are needed.
@@ -64,14 +64,14 @@ export class BuiltinWorkload implements Rendering {
     this.path = scope.node.path;
     this.jobs = new TaskJobs(this.path, plan, this.rendered);
     checkPlanNames(this.path, plan);
-    checkBudgets(this.path, plan);
+    checkPdbs(this.path, plan);
     this.addAll(sharedClaims(plan));
     // first, because the pods of all components mount the common ConfigMap
     for (const component of plan.components.filter(({ name }) => name === plan.commonFiles)) {
       this.addConfigMap(component);
     }
     for (const component of plan.components) this.addComponent(withLaunchedPods(this.path, plan, component));
-    for (const budget of plan.budgets) this.add(disruptionBudget(this.path, plan, budget));
+    for (const pdb of plan.pdbs) this.add(podDisruptionBudget(this.path, plan, pdb));
     this.addAll(scaleInGuard(this.path, plan));
     this.addAll(drainGuard(plan));
     this.addAll(rolloutGuard(this.path, plan));
@@ -135,9 +135,7 @@ export class BuiltinWorkload implements Rendering {
         this.plan,
         this.objects.map((object) => object.content()),
       );
-      const scheduled = this.plan.components
-        .filter(({ finish }) => finish?.schedule ?? finish?.after)
-        .map(({ name }) => name);
+      const scheduled = this.plan.components.filter(({ job }) => job?.schedule ?? job?.after).map(({ name }) => name);
       this.lastRead = {
         patches: patchCount,
         plan: {
@@ -218,21 +216,21 @@ export class BuiltinWorkload implements Rendering {
 /** Renders the object that creates the pods of a component, and the objects that only this one needs. */
 function podOwners(path: string, plan: WorkloadPlan, component: ComponentPlan): Manifest[] {
   if (component.launchedBy) return [];
-  switch (component.life) {
-    case ComponentLife.MEMBER:
+  switch (component.kind) {
+    case ComponentKind.STATEFUL_SET:
       return [
         ...(component.stableAddresses ? memberServices(plan, component) : []),
         statefulSet(path, plan, component),
       ];
-    case ComponentLife.STATELESS:
+    case ComponentKind.DEPLOYMENT:
       return [deployment(path, plan, component)];
-    case ComponentLife.RUN_TO_COMPLETION:
+    case ComponentKind.JOB:
       return jobManifests(path, plan, component);
   }
 }
 
 function jobManifests(path: string, plan: WorkloadPlan, component: ComponentPlan): Manifest[] {
-  const { schedule, after } = component.finish ?? {};
+  const { schedule, after } = component.job ?? {};
   const job = componentJob(path, plan, component);
   if (after) return jobWithStarter(path, plan, component, job);
   return [schedule ? wrapInCronJob(job, schedule) : withFlavors(path, plan, job)];

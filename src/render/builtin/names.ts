@@ -1,6 +1,6 @@
 import { refuse } from '../../core/guarantees/message';
 import type * as k8s from '../../core/manifests/k8s';
-import { ComponentLife, ComponentPlan, EndpointPlan, EndpointRole, SitePlan, WorkloadPlan } from '../../core/plan';
+import { ComponentKind, ComponentPlan, EndpointPlan, EndpointRole, SitePlan, WorkloadPlan } from '../../core/plan';
 
 /** The label with the system's name. */
 export const NAME_LABEL = 'app.kubernetes.io/name';
@@ -208,7 +208,7 @@ export function checkWorkloadName(path: string, plan: WorkloadPlan): void {
 }
 
 function checkJobNames(path: string, plan: WorkloadPlan, component: ComponentPlan): void {
-  const { finish: { schedule, after } = {}, sweep, replicas } = component;
+  const { job: { schedule, after } = {}, sweep, replicas } = component;
   const name = podOwnerName(plan, component);
   if (schedule || after) checkNameLength(path, plan, 'CronJob', name, MAX_CRON_JOB_NAME_LENGTH);
   // a CronJob appends the minutes since 1970
@@ -236,7 +236,7 @@ export function checkPlanNames(path: string, plan: WorkloadPlan): void {
     });
   }
   checkNameSyntax(path, 'system', plan.system, DNS_LABEL, 'a letter or a digit');
-  const hasOnlyJobs = plan.components.every(({ life }) => life === ComponentLife.RUN_TO_COMPLETION);
+  const hasOnlyJobs = plan.components.every(({ kind }) => kind === ComponentKind.JOB);
   // the checks for pod names are stricter and report by how much a name must be shortened
   if (!hasOnlyJobs) checkNameLength(path, plan, 'Service', plan.name, MAX_LABEL_LENGTH);
   const seen = new Set<string>();
@@ -248,16 +248,16 @@ export function checkPlanNames(path: string, plan: WorkloadPlan): void {
     }
     seen.add(component.name);
     const name = partName(plan, component.name);
-    switch (component.life) {
-      case ComponentLife.MEMBER:
+    switch (component.kind) {
+      case ComponentKind.STATEFUL_SET:
         checkNameLength(path, plan, 'StatefulSet', name, MAX_STATEFUL_SET_NAME_LENGTH);
         // the pod's name is also its host name and a label
         checkNameLength(path, plan, 'last pod', `${name}-${component.replicas - 1}`, MAX_LABEL_LENGTH);
         break;
-      case ComponentLife.STATELESS:
+      case ComponentKind.DEPLOYMENT:
         checkNameLength(path, plan, 'Deployment', name, MAX_LABEL_LENGTH);
         break;
-      case ComponentLife.RUN_TO_COMPLETION:
+      case ComponentKind.JOB:
         // the host name of the pod with the last index; the API server checks it
         if (component.run !== undefined) {
           checkNameSyntax(path, `run of component ${component.name}`, component.run, DNS_LABEL, 'a letter or a digit');

@@ -52,7 +52,7 @@ export class CassandraCluster extends DataCluster {
   /** The host names with which drivers find the ring. */
   public readonly contactPoints: string[];
   /** The port to which clients connect. It accepts only TLS. */
-  public readonly port: number = CQL_PORT.number;
+  public readonly port: number = CQL_PORT.containerPort;
   /** The name that drivers need as their local datacenter. */
   public readonly datacenter: string = DATACENTER;
   private readonly users: ClusterUsers<CassandraUser>;
@@ -66,7 +66,7 @@ export class CassandraCluster extends DataCluster {
     super(scope, id, { ...props, engine: new CassandraEngine(props, true) });
     const { plan } = this;
     const hasOperator = props.operator !== undefined;
-    this.keepsAcknowledgedWrites = plan.promise.keepsAcknowledgedWrites;
+    this.keepsAcknowledgedWrites = plan.guarantees.keepsAcknowledgedWrites;
     const service = dnsName(plan.site, `${plan.name}.${plan.namespaceName}.svc`);
     // The names stay the same when members are added, so that no client restarts.
     this.contactPoints = hasOperator

@@ -11,7 +11,7 @@ import { resolveSettings } from './settings';
 import { agentSetup, monitoring } from './watching';
 import { refuse } from '../../core/guarantees/message';
 import { withJmxExporter } from '../../core/metrics/jmx-exporter';
-import { Credentials, EndpointRole, RoleTold, WorkloadPlan } from '../../core/plan';
+import { Credentials, EndpointRole, MemberSelection, WorkloadPlan } from '../../core/plan';
 import { withoutUndefined } from '../../core/plan/absent';
 import { checkImage, checkImageVersion, hasBuildTag } from '../../core/props/image';
 import { imageName, IMAGES } from '../../core/props/known-images';
@@ -45,7 +45,7 @@ export class CassandraEngine implements LibraryEngine<CassandraOptions> {
     const { options } = this;
     const { path, name, namespaceName, replicas, site, metrics } = request;
     const { version } = options;
-    if (!request.storage.durable) {
+    if (!request.storage.persistent) {
       const problem =
         'a member that restarts without its volume must copy all data again, and the ring is lost if all pods restart';
       refuse({ path, what: 'storage', problem, change: 'write storage: DataStorage.persistent(Size.gibibytes(100))' });
@@ -103,7 +103,7 @@ export class CassandraEngine implements LibraryEngine<CassandraOptions> {
       system: SYSTEM,
       version: version.version,
       ...(!version.proven && { unproven: `cassandra ${version.minor}` }),
-      promise: request.promise,
+      guarantees: request.guarantees,
       site,
       components: [metrics && !hasOperator ? withJmxExporter(node, request, metrics, agentSetup(node, request)) : node],
       commonFiles: NODE,
@@ -114,14 +114,14 @@ export class CassandraEngine implements LibraryEngine<CassandraOptions> {
         imageName(IMAGES.bash, request.imageRegistry),
       ),
       groups: [ringGroup(request, ring)],
-      budgets: replicas > 1 ? [{ components: [NODE], maxUnavailable: 1 }] : [],
+      pdbs: replicas > 1 ? [{ components: [NODE], maxUnavailable: 1 }] : [],
       endpoints: [
         {
           name: 'cql',
           component: NODE,
           port: CQL_PORT.name,
           role: EndpointRole.ANY,
-          told: RoleTold.ALL,
+          selectedBy: MemberSelection.ALL,
           encrypted: true,
           credentials: Credentials.PASSWORD,
         },

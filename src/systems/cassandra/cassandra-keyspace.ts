@@ -171,7 +171,7 @@ export class CassandraKeyspace implements ISource, ISink {
 
   private connection({ userName }: CassandraUser, caFile: string): Connection {
     const { contactPoints } = this.context;
-    const port = String(CQL_PORT.number);
+    const port = String(CQL_PORT.containerPort);
     return {
       variables: {
         CASSANDRA_CONTACT_POINTS: contactPoints.join(),

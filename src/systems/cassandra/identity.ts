@@ -22,8 +22,8 @@ export const DATACENTER = 'dc1';
 /** The rack of all members if zones are not racks. */
 export const SINGLE_RACK = 'rack1';
 
-export const CQL_PORT = { name: 'cql', number: 9042 };
-export const INTERNODE_PORT = { name: 'internode', number: 7000 };
+export const CQL_PORT = { name: 'cql', containerPort: 9042 };
+export const INTERNODE_PORT = { name: 'internode', containerPort: 7000 };
 
 export const DATA_PATH = '/var/lib/cassandra';
 export const FILES_PATH = '/etc/member';

@@ -18,7 +18,7 @@ import { describeRemovalSteps, Ring, ringPlacement } from './ring';
 import { script } from './scripts';
 import { configurationFile, TOKENS_PER_MEMBER, refuseSecret } from './settings';
 import { refuse } from '../../core/guarantees/message';
-import { Audience, ComponentLife, ComponentPlan, ConflictPlan, ResourcePlan, UpdateOrder } from '../../core/plan';
+import { Audience, ComponentKind, ComponentPlan, ConflictPlan, ResourcePlan, UpdateStrategy } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
 import { isSecretSetting } from '../../core/props/embedded-password';
 import { codeForType, stringLiteralCode } from '../../core/props/hint-code';
@@ -41,9 +41,9 @@ export interface MemberSpec {
 }
 
 /** Reports the option with which Cassandra's `SyncUtil` never syncs a file. Cassandra's own tests use it. */
-export function jvmOptionConflicts({ promise }: PlanRequest, jvmOptions: string[]): ConflictPlan[] {
+export function jvmOptionConflicts({ guarantees }: PlanRequest, jvmOptions: string[]): ConflictPlan[] {
   const skipsSync = jvmOptions.some((option) => /^-Dcassandra\.skip_sync=true$/i.test(option));
-  if (!skipsSync || !promise.keepsAcknowledgedWrites) return [];
+  if (!skipsSync || !guarantees.keepsAcknowledgedWrites) return [];
   const setting = 'jvmOptions -Dcassandra.skip_sync';
   return [{ setting, got: 'true', expected: 'false', guarantee: 'keepsAcknowledgedWrites' }];
 }
@@ -155,23 +155,23 @@ const READY_FILE = `${RUN_PATH}/ready`;
 const JVM_CHECK_COMMAND = "exec 3<>/dev/tcp/127.0.0.1/7199 && printf 'JRMI\\0\\2K' >&3 && read -t 10 -n 1 <&3";
 
 /** The probes use no file of the ConfigMap, because a rollback would remove it from all running members at once. */
-const PROBES: Pick<ComponentPlan, 'gate' | 'alive'> = {
-  gate: {
+const PROBES: Pick<ComponentPlan, 'readinessProbe' | 'livenessProbe'> = {
+  readinessProbe: {
     command: [
       'bash',
       '-c',
-      `test -e ${READY_FILE} && : </dev/tcp/127.0.0.1/${CQL_PORT.number} && ${JVM_CHECK_COMMAND}`,
+      `test -e ${READY_FILE} && : </dev/tcp/127.0.0.1/${CQL_PORT.containerPort} && ${JVM_CHECK_COMMAND}`,
     ],
-    everySeconds: 5,
+    periodSeconds: 5,
     timeoutSeconds: 15,
   },
   // Two minutes outlast a pause of the garbage collector. A frozen member can't drain, so it is killed at once.
-  alive: {
+  livenessProbe: {
     command: ['bash', '-c', `test ! -e ${READY_FILE} || { ${JVM_CHECK_COMMAND}; }`],
-    everySeconds: 15,
+    periodSeconds: 15,
     timeoutSeconds: 15,
-    failures: 8,
-    graceSeconds: 5,
+    failureThreshold: 8,
+    terminationGracePeriodSeconds: 5,
   },
 };
 
@@ -184,11 +184,11 @@ export function nodeComponent(request: PlanRequest, member: MemberSpec): Compone
   const heapMebibytes = Math.floor((resources.heapBytes ?? 0) / MIB);
   return {
     name: NODE,
-    life: ComponentLife.MEMBER,
+    kind: ComponentKind.STATEFUL_SET,
     replicas: request.replicas,
     image,
     command: ['python3', `${FILES_PATH}/member.py`],
-    user: CASSANDRA_USER,
+    runAsUser: CASSANDRA_USER,
     resources,
     ports: [
       { ...CQL_PORT, audience: Audience.CLIENTS, peers: [NODE] },
@@ -228,14 +228,14 @@ export function nodeComponent(request: PlanRequest, member: MemberSpec): Compone
       ...zone.permissions,
     ],
     ...PROBES,
-    farewell: {
-      command: ['timeout', '150', 'nodetool', 'drain'],
-      waitSeconds: 150,
+    termination: {
+      preStop: ['timeout', '150', 'nodetool', 'drain'],
+      preStopSeconds: 150,
       stopSeconds: 30,
-      graceSeconds: 180,
+      gracePeriodSeconds: 180,
     },
     placement: ringPlacement(request, ring),
-    update: { order: UpdateOrder.SERIAL },
+    update: { strategy: UpdateStrategy.ROLLING_UPDATE },
     ...(decommissioned.length > 0 && { draining: decommissioned }),
     ...(request.drainsFirst && {
       drainsFirst: true,

@@ -7,7 +7,7 @@ import { OPERATOR_PROP_CODE } from './ring';
 import { script } from './scripts';
 import { refuse, warn } from '../../core/guarantees/message';
 import { warnOfMissingDashboard } from '../../core/metrics/panels';
-import { BackupPlan, CertificatePlan, ComponentPlan, TaskPlan, TaskWhen, WorkloadPlan } from '../../core/plan';
+import { BackupPlan, CertificatePlan, ComponentPlan, TaskPlan, TaskKind, WorkloadPlan } from '../../core/plan';
 import { withoutUndefined } from '../../core/plan/absent';
 import { MIB } from '../../core/props/bytes';
 import { imageName, IMAGES } from '../../core/props/known-images';
@@ -140,12 +140,12 @@ function backupAgeTask(
   } = plan;
   return {
     name: BACKUP_AGE,
-    when: TaskWhen.SCHEDULE,
+    kind: TaskKind.CRON_JOB,
     schedule: '17 * * * *',
     concurrent: true,
     image: jobImage(version, imageRegistry),
     command: ['python3', `/etc/task/files/${BACKUP_AGE}.py`],
-    user: CASSANDRA_USER,
+    runAsUser: CASSANDRA_USER,
     memoryBytes: 128 * MIB,
     cpuMillis: 50,
     environment: {
@@ -160,9 +160,9 @@ function backupAgeTask(
       { apiGroup: 'k8ssandra.io', resource: 'k8ssandraclusters', verbs: ['get'], resourceNames: [name] },
       { apiGroup: 'medusa.k8ssandra.io', resource: 'medusabackups', verbs: ['list'] },
     ],
-    attempts: 1,
-    deadlineSeconds: 1800,
-    closed: true,
+    backoffLimit: 1,
+    activeDeadlineSeconds: 1800,
+    deniesIngress: true,
     pod: pods,
   };
 }

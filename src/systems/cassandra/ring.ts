@@ -37,12 +37,12 @@ export function describeRemovalSteps(decommissioned = 'them as decommissioned'):
 
 /** @throws if Cassandra can't distribute the copies evenly */
 export function resolveRing(
-  { path, replicas, site, promise }: PlanRequest,
+  { path, replicas, site, guarantees }: PlanRequest,
   { replicationFactor, singleRack }: CassandraOptions,
 ): Ring {
   const copies = checkWholeNumber(path, 'replicationFactor', replicationFactor ?? (replicas === 1 ? 1 : 3), 1, 3);
   const zones = singleRack || replicas === 1 || site.zones.length < 2 ? [] : [...site.zones].sort();
-  const needsZones = promise.survives === Failure.ZONE;
+  const needsZones = guarantees.survives === Failure.ZONE;
   const orOneRack = needsZones ? '' : ', or write singleRack: true';
   if (replicas < copies) {
     const minReplicas = zones.length > 0 ? Math.ceil(copies / zones.length) * zones.length : copies;
@@ -56,7 +56,7 @@ export function resolveRing(
   }
   if (singleRack && needsZones) {
     const problem = 'Cassandra may store all copies of a row in one zone, unless each zone is a rack';
-    refuse({ path, what: 'singleRack', problem, change: `remove singleRack, or ${suggestLowerSurvives(promise)}` });
+    refuse({ path, what: 'singleRack', problem, change: `remove singleRack, or ${suggestLowerSurvives(guarantees)}` });
   }
   if (zones.length > 0 && zones.length < copies) {
     refuse({
@@ -95,20 +95,20 @@ export function rackZones({ components: [node] }: WorkloadPlan): string[] {
  * Returns the placement of the members. A member can't change its rack, so if zones are racks, the spread over zones is
  * required whatever the guarantees are.
  */
-export function ringPlacement({ promise, site, replicas }: PlanRequest, { zones }: Ring): PlacementPlan[] {
-  return memberPlacement(promise, site, replicas).map((placement) =>
-    placement.over === Domain.ZONE && zones.length > 0 ? { ...placement, hard: true } : placement,
+export function ringPlacement({ guarantees, site, replicas }: PlanRequest, { zones }: Ring): PlacementPlan[] {
+  return memberPlacement(guarantees, site, replicas).map((placement) =>
+    placement.domain === Domain.ZONE && zones.length > 0 ? { ...placement, required: true } : placement,
   );
 }
 
 /** Returns the members as a group for the rules. Clients read and write with a quorum of the copies. */
-export function ringGroup({ promise }: PlanRequest, { copies, zones }: Ring): GroupPlan {
+export function ringGroup({ guarantees }: PlanRequest, { copies, zones }: Ring): GroupPlan {
   return {
     name: 'ring',
     components: [NODE],
     copies,
     servesWith: majorityOf(copies),
-    acknowledgedBy: promise.keepsAcknowledgedWrites ? majorityOf(copies) : 1,
+    acknowledgedBy: guarantees.keepsAcknowledgedWrites ? majorityOf(copies) : 1,
     ...(zones.length > 0 && { spreadOver: Domain.ZONE }),
     ...(copies > 1
       ? { takeover: Takeover.SYSTEM, lossOfOne: LossEffect.NOTHING }

@@ -57,7 +57,7 @@ function durableWriteSettings({ copies }: Ring): Settings {
 export function resolveSettings(request: PlanRequest, ring: Ring, config: Settings, isKnownVersion: boolean) {
   const {
     path,
-    promise: { keepsAcknowledgedWrites },
+    guarantees: { keepsAcknowledgedWrites },
   } = request;
   checkConfig(path, config, isKnownVersion);
   const merged: Settings = {

@@ -13,7 +13,7 @@ import {
   TLS_PATH,
 } from './identity';
 import { script } from './scripts';
-import { TaskPlan, TaskWhen, WorkloadPlan } from '../../core/plan';
+import { TaskPlan, TaskKind, WorkloadPlan } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
 import { jobReplacement } from '../../render/builtin/tasks/replace-jobs';
 
@@ -72,10 +72,10 @@ export function setupTask(plan: WorkloadPlan, contents: KeyspacesAndUsers, users
   const replacement = jobReplacement(plan, SETUP);
   return withDecommissionCheck(plan, {
     name: SETUP,
-    when: TaskWhen.ONCE,
+    kind: TaskKind.JOB,
     image,
     command: ['python3', '/etc/task/files/contents.py'],
-    user: CASSANDRA_USER,
+    runAsUser: CASSANDRA_USER,
     memoryBytes: 256 * MIB,
     cpuMillis: 100,
     temporaryBytes: 16 * MIB,
@@ -107,7 +107,7 @@ export function setupTask(plan: WorkloadPlan, contents: KeyspacesAndUsers, users
     ],
     permissions: replacement.permissions,
     exclusive: true,
-    closed: true,
+    deniesIngress: true,
     uses: [CQL_PORT.name],
   });
 }

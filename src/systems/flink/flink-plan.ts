@@ -61,24 +61,24 @@ import { refuse } from '../../core/guarantees/message';
 import { suggestState } from '../../core/guarantees/words';
 import { replaceImage } from '../../core/manifests/image-fields';
 import {
-  CheckPlan,
-  ComponentLife,
+  ProbePlan,
+  ComponentKind,
   ComponentPlan,
-  ConfigMountPlan,
+  ConfigMapMountPlan,
   Credentials,
   Domain,
-  DoneWhen,
+  SuccessPolicy,
   EndpointRole,
   Failure,
-  FarewellPlan,
+  TerminationPlan,
   GroupPlan,
   LossEffect,
-  PermissionPlan,
+  PolicyRule,
   PlacementPlan,
   ResourcePlan,
-  RoleTold,
+  MemberSelection,
   Takeover,
-  UpdateOrder,
+  UpdateStrategy,
   VolumePlan,
   WorkloadPlan,
 } from '../../core/plan';
@@ -117,7 +117,7 @@ const IMAGE_FILE = 'image';
 /** The attempts of the leaders' Job. A stream has no end, so the Job must never give up. */
 const UNLIMITED_ATTEMPTS = 2147483647;
 /** `stopSeconds` is Flink's cluster.services.shutdown-timeout. The grace period is twice as long. */
-const SHUTDOWN_TIMES: FarewellPlan = { waitSeconds: 0, stopSeconds: 30, graceSeconds: 60 };
+const SHUTDOWN_TIMES: TerminationPlan = { preStopSeconds: 0, stopSeconds: 30, gracePeriodSeconds: 60 };
 const MAX_ARGUMENT_BYTES = 100 * 1024;
 
 /**
@@ -130,7 +130,7 @@ export function flinkPlan(
   { program, settings: programSettings, needsState, needsManagedMemory }: ResolvedProgram,
   python: boolean,
 ): WorkloadPlan {
-  const { path, name, namespaceName, promise, site } = request;
+  const { path, name, namespaceName, guarantees, site } = request;
   const { version } = options;
   const image = checkImage(path, 'image', options.image);
   checkOfficialImage(path, image, version);
@@ -147,7 +147,7 @@ export function flinkPlan(
     ...storeAccess.settings,
     'io.tmp.dirs': WORK_PATH,
     ...(request.metrics && metricSettings(`${namespaceName}/${name}`)),
-    ...checkFlinkConfig(path, version, promise.delivery, options.config),
+    ...checkFlinkConfig(path, version, guarantees.delivery, options.config),
     ...unclaimedStateSettings(request, options),
   });
   const processor: Processor = {
@@ -174,15 +174,15 @@ export function flinkPlan(
     system: 'flink',
     version: version.version,
     ...(!version.proven && { unproven: `flink ${version.minor}` }),
-    promise,
+    guarantees,
     site,
     components,
     groups: processorGroups(processor, components),
     ...(storeAccess.claims.length > 0 && { claims: storeAccess.claims }),
     ...(request.flows.length > 0 && { flows: request.flows }),
-    budgets: components
+    pdbs: components
       .filter(({ replicas }) => replicas > 1)
-      .map((component) => ({ components: [component.name], maxUnavailable: 1, evictsUnready: true })),
+      .map((component) => ({ components: [component.name], maxUnavailable: 1, evictsUnhealthyPods: true })),
     endpoints: [
       {
         name: REST_PORT_NAME,
@@ -190,7 +190,7 @@ export function flinkPlan(
         component: LEADER,
         port: REST_PORT_NAME,
         role: EndpointRole.ANY,
-        told: RoleTold.ALL,
+        selectedBy: MemberSelection.ALL,
         encrypted: false,
         credentials: Credentials.NONE,
       },
@@ -236,8 +236,8 @@ function checkRestoreAndArguments({ path, state, restoreFrom, site }: StreamRequ
 
 function leaderComponent(processor: Processor): ComponentPlan {
   const { request, options, program, settings, state } = processor;
-  const { path, promise } = request;
-  const hasStandby = state !== undefined && promise.survives !== Failure.NONE;
+  const { path, guarantees } = request;
+  const hasStandby = state !== undefined && guarantees.survives !== Failure.NONE;
   const resources = resolveResources(
     path,
     options.leaderResources,
@@ -263,16 +263,16 @@ function leaderComponent(processor: Processor): ComponentPlan {
     ports: [...leaderPorts(), ...(request.metrics ? [METRICS_PORT_PLAN] : [])],
     program: { ...program, ...initialStateFields(request, state) },
     ...(state && { permissions: leaderPermissions(request, options.version) }),
-    configs: [...request.configs, ...savepointMount(request)],
-    volumes: [{ name: 'work', path: WORK_PATH, durable: false }],
-    gate: {
+    configMaps: [...request.configMaps, ...savepointMount(request)],
+    volumes: [{ name: 'work', path: WORK_PATH, persistent: false }],
+    readinessProbe: {
       command: [],
-      http: { port: REST_PORT_NAME, path: '/config' },
-      everySeconds: 5,
+      httpGet: { port: REST_PORT_NAME, path: '/config' },
+      periodSeconds: 5,
       timeoutSeconds: 5,
-      failures: 3,
+      failureThreshold: 3,
     },
-    alive: scriptProbe('alive'),
+    livenessProbe: scriptProbe('alive'),
     environment: {
       ...scriptEnvironment(processor, LEADER_RPC_PORT),
       ...releaseVariables(request),
@@ -288,12 +288,17 @@ const RELEASE_REMEDY = 'raise release, so that the changed program continues fro
  * Returns the fields of leaders with state. Their metadata is stored under the ID of the run, so a changed program
  * needs a new run.
  */
-function statefulLeaderFields(request: StreamRequest): Pick<ComponentPlan, 'life' | 'run' | 'update' | 'finish'> {
+function statefulLeaderFields(request: StreamRequest): Pick<ComponentPlan, 'kind' | 'run' | 'update' | 'job'> {
   return {
-    life: ComponentLife.RUN_TO_COMPLETION,
+    kind: ComponentKind.JOB,
     ...withoutUndefined({ run: runName(request) }),
-    update: { order: UpdateOrder.REPLACE, asks: RELEASE_REMEDY },
-    finish: { doneWhen: DoneWhen.ANY, attempts: UNLIMITED_ATTEMPTS, inPlace: true, ...suspendedField(request) },
+    update: { strategy: UpdateStrategy.REPLACE, asks: RELEASE_REMEDY },
+    job: {
+      successPolicy: SuccessPolicy.ANY,
+      backoffLimit: UNLIMITED_ATTEMPTS,
+      restartsOnFailure: true,
+      ...suspendedField(request),
+    },
   };
 }
 
@@ -309,9 +314,9 @@ function suspendedField({ suspended }: StreamRequest): { suspended?: boolean } {
  * The fields of a leader without state. It is stopped before the changed one starts, because two at the same time would
  * both read and write.
  */
-const STATELESS_LEADER_FIELDS: Pick<ComponentPlan, 'life' | 'update'> = {
-  life: ComponentLife.STATELESS,
-  update: { order: UpdateOrder.ALL_AT_ONCE },
+const STATELESS_LEADER_FIELDS: Pick<ComponentPlan, 'kind' | 'update'> = {
+  kind: ComponentKind.DEPLOYMENT,
+  update: { strategy: UpdateStrategy.RECREATE },
 };
 
 /**
@@ -321,7 +326,7 @@ const STATELESS_LEADER_FIELDS: Pick<ComponentPlan, 'life' | 'update'> = {
 function leaderPermissions(
   request: StreamRequest,
   { _hasKnownConfigMapNames: knowsNames }: FlinkVersion,
-): PermissionPlan[] {
+): PolicyRule[] {
   const configMaps = { apiGroup: '', resource: 'configmaps' };
   const [unnamedVerbs, namedVerbs] = [
     ['create', 'list', 'watch'],
@@ -351,7 +356,7 @@ function leaderArguments({ archive, entry, arguments: args }: Program): string[]
  * Returns the mounted ConfigMap with the path from which the leaders start. They wait until the first worker creates
  * it.
  */
-function savepointMount(request: StreamRequest): ConfigMountPlan[] {
+function savepointMount(request: StreamRequest): ConfigMapMountPlan[] {
   const record = findStartRecordName(request);
   return record === undefined ? [] : [{ name: 'savepoint', configMapName: record, path: SAVEPOINT_PATH }];
 }
@@ -360,14 +365,14 @@ function workerComponent(processor: Processor, division: MemoryDivision): Compon
   const { request, options, settings, state, work } = processor;
   const { ephemeralStorage: _, ...cpuAndMemory } = options.workerResources ?? {};
   const resources = resolveResources(request.path, cpuAndMemory, 'workerResources');
-  const diskBytes = resolveDiskBytes(request.path, options.workerResources, 'workerResources');
+  const ephemeralStorageBytes = resolveDiskBytes(request.path, options.workerResources, 'workerResources');
   const memory = resolveWorkerMemory(
     request.path,
     resources.memoryRequestBytes ?? resources.memoryBytes ?? 4 * GIB,
     division,
   );
   const volume = localRecoveryVolume(request, options, state);
-  if (volume && diskBytes !== undefined) {
+  if (volume && ephemeralStorageBytes !== undefined) {
     refuse({
       path: request.path,
       what: 'workerResources.ephemeralStorage',
@@ -375,10 +380,10 @@ function workerComponent(processor: Processor, division: MemoryDivision): Compon
       change: 'remove it, and write the size in localRecovery.size',
     });
   }
-  if (!volume && diskBytes === undefined && state && options.stateBackend !== FlinkStateBackend.HASHMAP) {
+  if (!volume && ephemeralStorageBytes === undefined && state && options.stateBackend !== FlinkStateBackend.HASHMAP) {
     warnOfDiskLimit(request.path, request.site, 'workerResources', 'state');
   }
-  const disk = diskBytes === undefined ? {} : { diskBytes };
+  const disk = ephemeralStorageBytes === undefined ? {} : { ephemeralStorageBytes };
   const localRecoverySettings = volume ? LOCAL_RECOVERY_SETTINGS : {};
   const args = state ? workerArguments(request, state) : [];
   const { files, ...rest } = commonComponentFields(
@@ -395,7 +400,7 @@ function workerComponent(processor: Processor, division: MemoryDivision): Compon
       ...(state ? [...RUN_SCRIPTS.map(strippedScript), factsFile(request, options)] : []),
     ],
     name: WORKER,
-    life: volume ? ComponentLife.MEMBER : ComponentLife.STATELESS,
+    kind: volume ? ComponentKind.STATEFUL_SET : ComponentKind.DEPLOYMENT,
     replicas: work.workers,
     ...suspendedField(request),
     ...(volume && { restoresState: true }),
@@ -408,17 +413,17 @@ function workerComponent(processor: Processor, division: MemoryDivision): Compon
     ports: [...workerPorts(), ...(request.metrics ? [METRICS_PORT_PLAN] : [])],
     ...(state && { permissions: workerPermissions(request) }),
     // with state this ConfigMap is immutable, so it always contains the image of the running job
-    configs: [...request.configs, { name: 'leaders', configMapName: leaderName(request), path: LEADERS_PATH }],
+    configMaps: [...request.configMaps, { name: 'leaders', configMapName: leaderName(request), path: LEADERS_PATH }],
     volumes: [
       volume ?? {
         name: 'work',
         path: WORK_PATH,
-        durable: false,
-        bytes: diskBytes,
+        persistent: false,
+        bytes: ephemeralStorageBytes,
       },
     ],
-    gate: scriptProbe('ready'),
-    alive: workerLivenessProbe(),
+    readinessProbe: scriptProbe('ready'),
+    livenessProbe: workerLivenessProbe(),
     environment: {
       ...scriptEnvironment(processor, WORKER_RPC_PORT),
       ...releaseVariables(request),
@@ -427,8 +432,8 @@ function workerComponent(processor: Processor, division: MemoryDivision): Compon
       IMAGE_FILE: `${LEADERS_PATH}/${IMAGE_FILE}`,
       ...(volume && { RESOURCE_ID: 'true' }),
     },
-    placement: podPlacement(request, work.workers).map((place) => ({ ...place, hard: false })),
-    update: { order: volume ? UpdateOrder.SERIAL : UpdateOrder.ALL_AT_ONCE },
+    placement: podPlacement(request, work.workers).map((place) => ({ ...place, required: false })),
+    update: { strategy: volume ? UpdateStrategy.ROLLING_UPDATE : UpdateStrategy.RECREATE },
   };
 }
 
@@ -464,7 +469,7 @@ function localRecoveryVolume(
     name: 'work',
     path: WORK_PATH,
     bytes,
-    durable: true,
+    persistent: true,
     retain: false,
     storageClass,
   };
@@ -488,7 +493,7 @@ function commonComponentFields(
   return {
     image,
     command: ['bash', `${RUN_PATH}/files/${startScript}`, ...args],
-    user: FLINK_USER,
+    runAsUser: FLINK_USER,
     userName: 'flink',
     settings,
     files: [
@@ -501,7 +506,7 @@ function commonComponentFields(
     ...(secretVariables.length > 0 && { secretVariables }),
     ...storeAccess.pods,
     stores: objectStoresOfPods(request),
-    farewell: SHUTDOWN_TIMES,
+    termination: SHUTDOWN_TIMES,
     pod: request.pods,
   };
 }
@@ -531,12 +536,12 @@ function deliveryVariable({ flows }: StreamRequest): Record<string, string> {
   return { DELIVERY_GUARANTEE: hasTransactions ? 'EXACTLY_ONCE' : 'AT_LEAST_ONCE' };
 }
 
-function scriptProbe(kind: 'ready' | 'alive'): CheckPlan {
+function scriptProbe(kind: 'ready' | 'alive'): ProbePlan {
   return {
     command: ['bash', `${RUN_PATH}/files/check.sh`, kind],
-    everySeconds: kind === 'ready' ? 5 : 15,
+    periodSeconds: kind === 'ready' ? 5 : 15,
     timeoutSeconds: 5,
-    failures: kind === 'ready' ? 3 : 4,
+    failureThreshold: kind === 'ready' ? 3 : 4,
   };
 }
 
@@ -546,12 +551,12 @@ const WORKER_ALIVE_SCRIPT = 'worker-alive.sh';
  * Returns the liveness probe of a worker. Four failures take as long as Flink's `heartbeat.timeout`. The grace period
  * is short, because a worker keeps nothing that a kill would lose, and a frozen one ignores SIGTERM.
  */
-function workerLivenessProbe(): CheckPlan {
+function workerLivenessProbe(): ProbePlan {
   return {
     ...scriptProbe('alive'),
     command: ['bash', `${RUN_PATH}/files/${WORKER_ALIVE_SCRIPT}`],
     timeoutSeconds: 15,
-    graceSeconds: 5,
+    terminationGracePeriodSeconds: 5,
   };
 }
 
@@ -567,13 +572,13 @@ function resolveCpu(
 }
 
 /** Returns the limits of pods per node and zone: hard limits if `survives` needs them, otherwise soft limits. */
-function podPlacement({ promise, site }: StreamRequest, replicas: number): PlacementPlan[] {
+function podPlacement({ guarantees, site }: StreamRequest, replicas: number): PlacementPlan[] {
   if (replicas === 1) return [];
   const zones = site.zones.length;
   return [
-    { over: Domain.HOST, atMost: 1, hard: promise.survives !== Failure.NONE },
+    { domain: Domain.HOST, maxPods: 1, required: guarantees.survives !== Failure.NONE },
     ...(zones > 1
-      ? [{ over: Domain.ZONE, atMost: Math.ceil(replicas / zones), hard: promise.survives === Failure.ZONE }]
+      ? [{ domain: Domain.ZONE, maxPods: Math.ceil(replicas / zones), required: guarantees.survives === Failure.ZONE }]
       : []),
   ];
 }
@@ -593,7 +598,7 @@ function processorGroups({ state, request, work, settings }: Processor, [leaders
       lossOfOne: LossEffect.PAUSE,
       holdsState: false,
       ...(!state &&
-        request.promise.survives !== Failure.NONE && {
+        request.guarantees.survives !== Failure.NONE && {
           moreBy: fix`${suggestState(request.site)}, so that a standby JobManager can take over`,
         }),
     },

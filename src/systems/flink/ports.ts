@@ -20,24 +20,24 @@ const ALL_COMPONENTS = [LEADER, WORKER];
 
 export function leaderPorts(): PortPlan[] {
   return [
-    { name: 'rpc', number: LEADER_RPC_PORT, audience: PEERS, peers: ALL_COMPONENTS },
-    { name: 'blob', number: BLOB_PORT, audience: PEERS, peers: ALL_COMPONENTS },
-    { name: REST_PORT_NAME, number: REST_API_PORT, audience: PEERS, peers: [LEADER], appProtocol: 'http' },
-    { name: 'query', number: METRICS_QUERY_PORT, audience: PEERS, peers: [LEADER] },
+    { name: 'rpc', containerPort: LEADER_RPC_PORT, audience: PEERS, peers: ALL_COMPONENTS },
+    { name: 'blob', containerPort: BLOB_PORT, audience: PEERS, peers: ALL_COMPONENTS },
+    { name: REST_PORT_NAME, containerPort: REST_API_PORT, audience: PEERS, peers: [LEADER], appProtocol: 'http' },
+    { name: 'query', containerPort: METRICS_QUERY_PORT, audience: PEERS, peers: [LEADER] },
   ];
 }
 
 export function workerPorts(): PortPlan[] {
   return [
-    { name: 'data', number: DATA_PORT, audience: PEERS, peers: [WORKER] },
-    { name: 'rpc', number: WORKER_RPC_PORT, audience: PEERS, peers: ALL_COMPONENTS },
-    { name: 'query', number: METRICS_QUERY_PORT, audience: PEERS, peers: [LEADER] },
+    { name: 'data', containerPort: DATA_PORT, audience: PEERS, peers: [WORKER] },
+    { name: 'rpc', containerPort: WORKER_RPC_PORT, audience: PEERS, peers: ALL_COMPONENTS },
+    { name: 'query', containerPort: METRICS_QUERY_PORT, audience: PEERS, peers: [LEADER] },
   ];
 }
 
 /** The port of Flink's Prometheus reporter. */
 export const METRICS_PORT_PLAN: PortPlan = {
   name: METRICS_PORT_NAME,
-  number: PROMETHEUS_PORT,
+  containerPort: PROMETHEUS_PORT,
   audience: Audience.MONITORING,
 };

@@ -3,7 +3,7 @@ import { FLINK_USER, haClusterId, deriveJobId, savepointRecordName } from './ide
 import { REST_API_PORT, REST_PORT_NAME } from './ports';
 import { strippedScript } from './scripts';
 import { FlinkStateStore } from './state';
-import { Duty, TaskPlan, TaskWhen } from '../../core/plan';
+import { Duty, TaskPlan, TaskKind } from '../../core/plan';
 import { SavepointRequest } from '../../workloads/stream/savepoint';
 import { StreamRequest } from '../../workloads/stream/stream-application';
 
@@ -22,11 +22,11 @@ export function savepointTask(
   const record = savepointRecordName(name, upgrade.name);
   return {
     name: 'savepoint',
-    when: TaskWhen.ONCE,
+    kind: TaskKind.JOB,
     duty: Duty.STOP,
     image,
     command: ['bash', '/etc/task/files/savepoint.sh'],
-    user: FLINK_USER,
+    runAsUser: FLINK_USER,
     memoryBytes: 64 * 1024 * 1024,
     cpuMillis: 50,
     environment: {
@@ -36,7 +36,7 @@ export function savepointTask(
       REST: `http://${name}-rest.${namespaceName}.svc:${REST_API_PORT}`,
       TARGET: `${state.rootUri}/savepoints/${upgrade.name}`,
     },
-    leaves: [record],
+    createdConfigMaps: [record],
     files: ['record.sh', 'savepoint.sh'].map(strippedScript),
     // `create` can't be limited to names
     permissions: [

@@ -1,5 +1,5 @@
 import { FlinkVersion } from './flink-version';
-import { ClaimPlan, ComponentPlan, ObjectStoreKind, ObjectStoreRequest, SecretVariablePlan } from '../../core/plan';
+import { ClaimPlan, ComponentPlan, ObjectStoreKind, ObjectStoreRequest, SecretVariable } from '../../core/plan';
 import { withoutUndefined } from '../../core/plan/absent';
 import { AZURE_CLIENT_ID } from '../../core/platform/azure-identity';
 import { SharedVolumeRequest, StoreRequest } from '../../core/store/store';
@@ -21,7 +21,7 @@ export interface FlinkStateStore {
    * The jar of the file system plugin in the folder `opt` of the distribution. It must have the same version as Flink.
    */
   readonly plugin?: string;
-  readonly secretVariables: SecretVariablePlan[];
+  readonly secretVariables: SecretVariable[];
   readonly claims: ClaimPlan[];
   /** Additions to the pods. */
   readonly pods: Pick<ComponentPlan, 'identity' | 'shared'>;
@@ -139,6 +139,6 @@ function stateOnVolume(
         storageClass,
       },
     ],
-    pods: { shared: [{ name: 'state', claim, path: VOLUME_PATH }] },
+    pods: { shared: [{ name: 'state', claimName: claim, path: VOLUME_PATH }] },
   };
 }

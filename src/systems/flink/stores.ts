@@ -2,7 +2,7 @@ import { FlinkVersion } from './flink-version';
 import { flinkFileSystem, FlinkStateStore } from './state';
 import { refuse, warn } from '../../core/guarantees/message';
 import { suggestState } from '../../core/guarantees/words';
-import { ClaimPlan, ComponentPlan, ObjectStoreKind, ObjectStoreRequest, SecretVariablePlan } from '../../core/plan';
+import { ClaimPlan, ComponentPlan, ObjectStoreKind, ObjectStoreRequest, SecretVariable } from '../../core/plan';
 import { resolveStoreCredentials, checkSameInAllStores } from '../../core/store/access';
 import { caMounts, hadoopKmsSettings } from '../../core/store/encryption';
 import { SharedVolume } from '../../core/store/shared-volume';
@@ -23,7 +23,7 @@ export interface StoreAccess {
   readonly settings: Record<string, string>;
   /** The jars of the file system plugins. That of the state is the first (scripts/store.sh). */
   readonly plugins: string[];
-  readonly secretVariables: SecretVariablePlan[];
+  readonly secretVariables: SecretVariable[];
   readonly claims: ClaimPlan[];
   /** Additions to the pods. */
   readonly pods: Pick<ComponentPlan, 'identity' | 'shared' | 'javaAuthorities'>;

@@ -38,8 +38,8 @@ export function resolveKafkaCluster(request: StreamRequest, config: Record<strin
   return server;
 }
 
-function checkTransactionalSink({ path, promise }: StreamRequest, sink: string, server?: FlowServer): void {
-  if (promise.delivery !== Delivery.EXACTLY_ONCE) {
+function checkTransactionalSink({ path, guarantees }: StreamRequest, sink: string, server?: FlowServer): void {
+  if (guarantees.delivery !== Delivery.EXACTLY_ONCE) {
     refuse({
       path,
       what: 'writes',
@@ -62,7 +62,7 @@ const MIN_IN_SYNC_KEY = 'topic.min.insync.replicas';
 
 /** Returns conflicts if the cluster or the internal topics survive less than the processor must. */
 export function brokerConflicts(
-  { promise: { survives } }: StreamRequest,
+  { guarantees: { survives } }: StreamRequest,
   config: Record<string, string>,
   server?: FlowServer,
 ): ConflictPlan[] {

@@ -27,9 +27,9 @@ import { fix, formatAlternatives } from '../../core/guarantees/fix';
 import { refuse } from '../../core/guarantees/message';
 import { withJmxExporter } from '../../core/metrics/jmx-exporter';
 import {
-  ComponentLife,
+  ComponentKind,
   ComponentPlan,
-  FarewellPlan,
+  TerminationPlan,
   FilePlan,
   GroupPlan,
   LossEffect,
@@ -56,7 +56,7 @@ const MAX_ZONE_LENGTH = 29;
  * Returns the plan of a Kafka Streams program: one StatefulSet, whose pods are static members of one consumer group.
  */
 export function kafkaStreamsPlan(request: StreamRequest, options: KafkaStreamsOptions): WorkloadPlan {
-  const { name, namespaceName, promise, site, flows, metrics } = request;
+  const { name, namespaceName, guarantees, site, flows, metrics } = request;
   const { version, config = {} } = options;
   const server = resolveKafkaCluster(request, config);
   const work = resolveWorkDistribution(request, options);
@@ -69,20 +69,23 @@ export function kafkaStreamsPlan(request: StreamRequest, options: KafkaStreamsOp
     system: SYSTEM,
     version: version.version,
     ...(!version.proven && { unproven: `${SYSTEM} ${version.minor}` }),
-    promise,
+    guarantees,
     site,
     components: [metrics ? withJmxExporter(component, request, metrics, agentSetup(component, request)) : component],
     groups: workerGroups(request, work, timeouts),
     ...(flows.length > 0 && { flows }),
     // With a readiness probe, all pods are unready during a rebalance, and drains must not evict them together.
-    budgets: work.pods > 1 ? [{ components: [WORKER], maxUnavailable: 1, evictsUnready: !component.gate }] : [],
+    pdbs:
+      work.pods > 1
+        ? [{ components: [WORKER], maxUnavailable: 1, evictsUnhealthyPods: !component.readinessProbe }]
+        : [],
     endpoints: [],
     certificates: [],
     tasks: [],
     ...(metrics && { monitoring: monitoring(request, metrics, work) }),
     operations: OPERATIONS,
     // The default interval follows the RPO, down to one second.
-    ...(promise.recoveryPointSeconds && {
+    ...(guarantees.recoveryPointSeconds && {
       changes: { 'recovery/provided': fix`remove config['${COMMIT_INTERVAL_KEY}']` },
     }),
     acceptedRisks: request.acceptedRisks,
@@ -111,13 +114,13 @@ function workerComponent(
   warnOfRocksDbMemory(request, options, work, resources, server);
   return {
     name: WORKER,
-    life: ComponentLife.MEMBER,
+    kind: ComponentKind.STATEFUL_SET,
     replicas: work.pods,
     ...(request.suspended && { suspended: true }),
     image: checkImage(path, 'image', options.image),
     ...resolveCommand(path, options),
     namePlaceholder: POD_PLACEHOLDER,
-    user: checkWholeNumber(path, 'user', options.user ?? 1000, 1, 1000),
+    runAsUser: checkWholeNumber(path, 'user', options.user ?? 1000, 1, 1000),
     resources,
     ...probes,
     environment: {
@@ -135,8 +138,8 @@ function workerComponent(
     ...(work.storeCount > 0 && { volumes: [stateVolume(path, options)] }),
     restoresState: true,
     secrets: request.secrets,
-    configs: request.configs,
-    farewell: shutdownTimes(timeouts),
+    configMaps: request.configMaps,
+    termination: shutdownTimes(timeouts),
     placement: workerPlacement(request, work),
     pod: request.pods,
   };
@@ -146,9 +149,9 @@ function workerComponent(
  * Returns a grace period that covers a whole rebalance, because a thread finishes a running rebalance before it commits
  * and closes its stores. After a SIGKILL, exactly-once delivery discards the stores.
  */
-function shutdownTimes({ sessionMs }: Timeouts): FarewellPlan {
+function shutdownTimes({ sessionMs }: Timeouts): TerminationPlan {
   const seconds = maxRebalanceSeconds(sessionMs);
-  return { waitSeconds: 0, stopSeconds: seconds, graceSeconds: seconds };
+  return { preStopSeconds: 0, stopSeconds: seconds, gracePeriodSeconds: seconds };
 }
 
 function resolveCommand(path: string, { command }: KafkaStreamsOptions): Pick<ComponentPlan, 'command' | 'userWords'> {
@@ -212,7 +215,7 @@ function stateVolume(path: string, { volume = { size: Size.gibibytes(10) } }: Ka
     name: STATE_VOLUME,
     path: STATE_PATH,
     bytes,
-    durable: true,
+    persistent: true,
     retain: false,
     storageClass,
   };

@@ -1,7 +1,7 @@
 import { WORKER } from './identity';
 import { KafkaStreamsHttpOptions } from './kafka-streams-options';
 import { refuse } from '../../core/guarantees/message';
-import { Audience, CheckPlan, ComponentPlan, UpdateOrder } from '../../core/plan';
+import { Audience, ProbePlan, ComponentPlan, UpdateStrategy } from '../../core/plan';
 import { nearestWholeNumber, suggestValidSpelling } from '../../core/props/hint-code';
 import { formatValue } from '../../core/props/values';
 
@@ -18,8 +18,8 @@ const MIN_READY_SECONDS = 30;
 export function resolveProbes(
   path: string,
   http?: KafkaStreamsHttpOptions,
-): Pick<ComponentPlan, 'ports' | 'gate' | 'alive' | 'update'> {
-  const updateWithoutProbe = { order: UpdateOrder.SERIAL, settleSeconds: MIN_READY_SECONDS };
+): Pick<ComponentPlan, 'ports' | 'readinessProbe' | 'livenessProbe' | 'update'> {
+  const updateWithoutProbe = { strategy: UpdateStrategy.ROLLING_UPDATE, minReadySeconds: MIN_READY_SECONDS };
   if (http === undefined) return { ports: [], update: updateWithoutProbe };
   if (!Number.isInteger(http?.port) || http.port < 1 || http.port > 65535) {
     refuse({
@@ -33,10 +33,10 @@ export function resolveProbes(
   const readiness = resolveHttpProbe(path, http, 'readinessPath', 2, 3);
   const liveness = resolveHttpProbe(path, http, 'livenessPath', 10, 12);
   return {
-    ports: [{ name: PORT_NAME, number: http.port, audience: Audience.PEERS, peers: [WORKER] }],
-    gate: readiness,
-    alive: liveness,
-    update: readiness ? { order: UpdateOrder.SERIAL } : updateWithoutProbe,
+    ports: [{ name: PORT_NAME, containerPort: http.port, audience: Audience.PEERS, peers: [WORKER] }],
+    readinessProbe: readiness,
+    livenessProbe: liveness,
+    update: readiness ? { strategy: UpdateStrategy.ROLLING_UPDATE } : updateWithoutProbe,
   };
 }
 
@@ -44,9 +44,9 @@ function resolveHttpProbe(
   path: string,
   http: KafkaStreamsHttpOptions,
   what: 'readinessPath' | 'livenessPath',
-  everySeconds: number,
-  failures: number,
-): CheckPlan | undefined {
+  periodSeconds: number,
+  failureThreshold: number,
+): ProbePlan | undefined {
   const urlPath = http[what];
   if (urlPath === undefined) return undefined;
   if (!URL_PATH.test(urlPath)) {
@@ -66,5 +66,11 @@ function resolveHttpProbe(
       change: 'remove livenessPath',
     });
   }
-  return { command: [], http: { port: PORT_NAME, path: urlPath }, everySeconds, timeoutSeconds: 5, failures };
+  return {
+    command: [],
+    httpGet: { port: PORT_NAME, path: urlPath },
+    periodSeconds,
+    timeoutSeconds: 5,
+    failureThreshold,
+  };
 }

@@ -61,12 +61,12 @@ export function resolveTransactionSeconds(path: string, options: KafkaStreamsOpt
  * against the limits of the brokers.
  */
 export function resolveTimeouts(request: StreamRequest, options: KafkaStreamsOptions, server?: FlowServer): Timeouts {
-  const { path, promise, flows } = request;
+  const { path, guarantees, flows } = request;
   const { config = {} } = options;
   const sessionMs = checkSessionLimits(path, resolveSessionMs(options), server);
   const declaredCommitMs = readMillisSetting(path, config, COMMIT_INTERVAL_KEY);
-  if (promise.delivery !== Delivery.EXACTLY_ONCE) {
-    const recoveryPointMs = 1000 * (promise.recoveryPointSeconds ?? Infinity);
+  if (guarantees.delivery !== Delivery.EXACTLY_ONCE) {
+    const recoveryPointMs = 1000 * (guarantees.recoveryPointSeconds ?? Infinity);
     return { sessionMs, commitMs: declaredCommitMs ?? Math.min(DEFAULT_COMMIT_MS, recoveryPointMs) };
   }
   const commitMs = declaredCommitMs ?? DEFAULT_EXACTLY_ONCE_COMMIT_MS;

@@ -134,14 +134,14 @@ function* configWarnings(
 
 /** Settings with which state or records are lost, or aborted records are read. */
 function* findDataLoss(
-  { promise }: StreamRequest,
+  { guarantees }: StreamRequest,
   { config = {} }: KafkaStreamsOptions,
   { work: { storeCount } }: Tuning,
 ): Generator<{ key: string; problem: string; change: string }> {
   const loss = (key: string, problem: string, change = 'remove it') => ({ key, problem, change });
   for (const [key, value] of Object.entries(config)) {
     if (
-      promise.delivery !== undefined &&
+      guarantees.delivery !== undefined &&
       key.endsWith('exception.handler') &&
       value.includes('.LogAndContinue') &&
       config['errors.deadletterqueue.topic.name'] === undefined
@@ -154,7 +154,7 @@ function* findDataLoss(
     }
     // StreamsConfig overrides the level only if it has no prefix or the prefix `consumer.`
     if (
-      promise.delivery === Delivery.EXACTLY_ONCE &&
+      guarantees.delivery === Delivery.EXACTLY_ONCE &&
       /^(main|restore|global)\.consumer\.isolation\.level$/.test(key) &&
       value !== 'read_committed'
     ) {
@@ -170,13 +170,13 @@ function* findDataLoss(
       yield loss(key, 'it also applies to repartition topics, so old records can be deleted before they are processed');
     }
     if (
-      promise.survives !== Failure.NONE &&
+      guarantees.survives !== Failure.NONE &&
       key === 'topic.unclean.leader.election.enable' &&
       value.toLowerCase() === 'true'
     ) {
       yield loss(key, 'the internal topics can lose committed records when a broker fails');
     }
-    if (promise.survives !== Failure.NONE && key === 'replication.factor' && value === '1') {
+    if (guarantees.survives !== Failure.NONE && key === 'replication.factor' && value === '1') {
       yield loss(
         key,
         'the internal topics are lost with one broker',

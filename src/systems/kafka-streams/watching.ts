@@ -96,11 +96,11 @@ const series = ({ name }: ExportedMetric, request: StreamRequest, labels = '') =
 
 /** Returns the rules of the JMX exporter, and adds its agent to JAVA_TOOL_OPTIONS, which every JVM reads. */
 export function agentSetup({ ports, environment = {} }: ComponentPlan, request: StreamRequest): AgentSetup {
-  if (ports.some(({ number }) => number === JMX_EXPORTER_PORT.number)) {
+  if (ports.some(({ containerPort }) => containerPort === JMX_EXPORTER_PORT.containerPort)) {
     refuse({
       path: request.path,
       what: 'http.port',
-      problem: `the exporter of metrics listens on ${JMX_EXPORTER_PORT.number}`,
+      problem: `the exporter of metrics listens on ${JMX_EXPORTER_PORT.containerPort}`,
       change: 'use another port, such as 8080',
     });
   }

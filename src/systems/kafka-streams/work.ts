@@ -16,13 +16,13 @@ export interface WorkDistribution {
 
 /** Checks threads, stores and standby replicas, also against each other. */
 export function resolveWorkDistribution(
-  { path, parallelism, promise, site }: StreamRequest,
+  { path, parallelism, guarantees, site }: StreamRequest,
   options: KafkaStreamsOptions,
 ): WorkDistribution {
   const threadsPerPod = checkWholeNumber(path, 'threadsPerPod', options.threadsPerPod ?? 1, 1);
   const storeCount = checkWholeNumber(path, 'stateStores', options.stateStores ?? 1, 0, 1);
   const pods = Math.ceil(parallelism / threadsPerPod);
-  const defaultStandbys = storeCount > 0 && pods > 1 && promise.survives !== Failure.NONE ? 1 : 0;
+  const defaultStandbys = storeCount > 0 && pods > 1 && guarantees.survives !== Failure.NONE ? 1 : 0;
   const standbys = checkWholeNumber(path, 'standbyReplicas', options.standbyReplicas ?? defaultStandbys, 0, 1);
   for (const what of ['standbyReplicas', 'volume'] as const) {
     if (storeCount === 0 && options[what]) {
@@ -43,7 +43,7 @@ export function resolveWorkDistribution(
     threadsPerPod,
     storeCount,
     standbys,
-    standbysInOtherZones: standbys > 0 && promise.survives === Failure.ZONE && site.zones.length > 1,
+    standbysInOtherZones: standbys > 0 && guarantees.survives === Failure.ZONE && site.zones.length > 1,
   };
 }
 
@@ -54,26 +54,26 @@ export function resolveWorkDistribution(
  * rebalance.
  */
 export function workerPlacement(
-  { promise, site }: StreamRequest,
+  { guarantees, site }: StreamRequest,
   { pods, storeCount }: WorkDistribution,
 ): PlacementPlan[] {
   if (pods === 1) return [];
   const zones = site.zones.length;
-  const hard = promise.survives !== Failure.NONE;
+  const required = guarantees.survives !== Failure.NONE;
   const zoneLimit =
-    promise.survives === Failure.ZONE
-      ? { atMost: Math.ceil(pods / zones), hard: true, even: true }
-      : { atMost: 1, hard: false };
+    guarantees.survives === Failure.ZONE
+      ? { maxPods: Math.ceil(pods / zones), required: true, even: true }
+      : { maxPods: 1, required: false };
   return [
-    { over: Domain.HOST, atMost: storeCount > 0 || !hard ? 1 : Math.ceil(pods / 2), hard },
-    ...(zones > 1 ? [{ over: Domain.ZONE, ...zoneLimit }] : []),
+    { domain: Domain.HOST, maxPods: storeCount > 0 || !required ? 1 : Math.ceil(pods / 2), required },
+    ...(zones > 1 ? [{ domain: Domain.ZONE, ...zoneLimit }] : []),
   ];
 }
 
 /** Returns how many pods remain after the failure in `survives`, in the worst case. */
 export function remainingPods(request: StreamRequest, work: WorkDistribution): number {
   const lost = workerPlacement(request, work)
-    .filter(({ hard }) => hard)
-    .map(({ atMost }) => atMost);
+    .filter(({ required }) => required)
+    .map(({ maxPods }) => maxPods);
   return Math.max(1, work.pods - Math.max(1, ...lost));
 }

@@ -28,7 +28,7 @@ import { resolveKafkactlImage } from './setup/kafkactl';
 import { resolveDrainingBrokers } from './setup/rebalance';
 import { loginsTask, TaskContext, topicsTask, usersTask } from './setup/tasks';
 import { refuse, warn, createWarnOnce } from '../../core/guarantees/message';
-import { ConflictPlan, Credentials, PromisePlan } from '../../core/plan';
+import { ConflictPlan, Credentials, GuaranteeFacts } from '../../core/plan';
 import { dnsName } from '../../core/platform/network';
 import { suggestValidSpelling } from '../../core/props/hint-code';
 import { propertiesFile } from '../../core/props/properties-file';
@@ -116,7 +116,7 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
   private warnedOfUnreachable = false;
   private hasLoginsTask = false;
   private readonly warnOnce = createWarnOnce();
-  private readonly promise: PromisePlan;
+  private readonly guarantees: GuaranteeFacts;
   private readonly plaintext: boolean;
   private readonly activeBrokers: number;
   private readonly config: Record<string, string>;
@@ -134,7 +134,7 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
     // without draining brokers
     this.activeBrokers = props.replicas - resolveDrainingBrokers(this.node.path, props.replicas, props.draining).length;
     this.config = props.config ?? {};
-    this.promise = this.plan.promise;
+    this.guarantees = this.plan.guarantees;
     this.resolvedExternalAccess = props.externalAccess;
     this.resolvedListeners = props.addedListeners ?? [];
     this.canCheckSettings = props.version.proven; // newer versions may have other settings
@@ -163,7 +163,7 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
     this.node.addValidation({ validate: () => this.warnOfClosedListeners() });
     this._clients = new KafkaClients(this, this.users, {
       imageVersion: this.plan.version,
-      promise: this.promise,
+      guarantees: this.guarantees,
       brokerSettings: this.config,
       defaultReplicationFactor: this.defaultReplicationFactor(),
       operator: props.operator,
@@ -467,11 +467,11 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
       const value = topic.options.config?.[key];
       if (value !== undefined) config[key] = value;
     }
-    const { promise, taskContext } = this; // this.plan would list all topics again
+    const { guarantees, taskContext } = this; // this.plan would list all topics again
     const context = { zones: taskContext.site.zones.length, inherited: this.config };
     return replicationConflicts(
       derivedReplication(this.activeBrokers),
-      promise,
+      guarantees,
       this.activeBrokers,
       config,
       context,

@@ -33,7 +33,7 @@ import { featuresTask } from './setup/tasks';
 import { refuse } from '../../core/guarantees/message';
 import { withJmxExporter } from '../../core/metrics/jmx-exporter';
 import {
-  BudgetPlan,
+  PdbPlan,
   CertificatePlan,
   Domain,
   Failure,
@@ -119,7 +119,7 @@ export class KafkaEngine implements LibraryEngine<KafkaOptions> {
       version: options.version.version,
       stateVersion: cluster.metadataVersion,
       ...(!options.version.proven && { unproven: `kafka ${options.version.minor}` }),
-      promise: request.promise,
+      guarantees: request.guarantees,
       site: request.site,
       components: members
         .map((member) => memberComponent(cluster, member))
@@ -127,20 +127,20 @@ export class KafkaEngine implements LibraryEngine<KafkaOptions> {
           metrics ? withJmxExporter(planned, request, metrics, agentSetup(planned, request)) : planned,
         ),
       groups: replicationGroups(members, replication, request),
-      budgets: disruptionBudgets(members),
+      pdbs: podDisruptionBudgets(members),
       endpoints: [
         ...clientEndpoints(cluster.plaintext, options.externalAccess),
         ...(options.addedListeners ?? []).flatMap(listenerEndpoints),
       ],
       certificates,
       tasks: tasks.map((task) => ({ ...task, ...withoutUndefined({ pod: request.pods }) })),
-      spread: rebalanceSpeed,
+      rebalance: rebalanceSpeed,
       commonFiles: BROKER,
       ...(metrics && { monitoring: monitoring(members, request, metrics) }),
       ...(builtinOptions.length > 0 && { builtinOptions }),
       operations: OPERATIONS,
       acceptedRisks: request.acceptedRisks,
-      conflicts: replicationConflicts(derived, request.promise, request.replicas, config, {
+      conflicts: replicationConflicts(derived, request.guarantees, request.replicas, config, {
         zones: request.site.zones.length,
       }),
     };
@@ -251,7 +251,7 @@ export class KafkaEngine implements LibraryEngine<KafkaOptions> {
   private resolveControllerCount(request: PlanRequest): number {
     const count = this.options.controllers;
     if (count === undefined) {
-      return request.promise.survives === Failure.NONE && !request.promise.servesDuringMaintenance ? 1 : 3;
+      return request.guarantees.survives === Failure.NONE && !request.guarantees.servesDuringMaintenance ? 1 : 3;
     }
     if (count > MAX_MEMBERS) {
       refuse({
@@ -278,8 +278,8 @@ export class KafkaEngine implements LibraryEngine<KafkaOptions> {
         storageOf(request.path, controllerStorage.toRequest()),
       );
     }
-    const { bytes, durable, ...rest } = request.storage;
-    return { ...rest, durable: true, retain: durable ? rest.retain : true, bytes: Math.min(10 * GIB, bytes) };
+    const { bytes, persistent, ...rest } = request.storage;
+    return { ...rest, persistent: true, retain: persistent ? rest.retain : true, bytes: Math.min(10 * GIB, bytes) };
   }
 
   /**
@@ -287,7 +287,7 @@ export class KafkaEngine implements LibraryEngine<KafkaOptions> {
    * quorum, so a quorum whose disks are all empty would never start again.
    */
   private checkQuorumStorage(request: PlanRequest, what: string, storage: StorageRequest): StorageRequest {
-    if (!storage.durable) {
+    if (!storage.persistent) {
       refuse({
         path: request.path,
         what,
@@ -409,9 +409,9 @@ function replicationGroups(members: MemberGroup[], replication: Replication, req
 }
 
 /**
- * Returns the budgets with which brokers and controllers are evicted one at a time: each eviction waits until the
- * previous member is in sync again. A single member has no budget.
+ * Returns the PDBs with which brokers and controllers are evicted one at a time: each eviction waits until the
+ * previous member is in sync again. A single member has no PDB.
  */
-function disruptionBudgets(members: MemberGroup[]): BudgetPlan[] {
+function podDisruptionBudgets(members: MemberGroup[]): PdbPlan[] {
   return members.filter((m) => m.replicas > 1).map((m) => ({ components: [m.name], maxUnavailable: 1 }));
 }

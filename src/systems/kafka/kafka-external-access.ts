@@ -1,6 +1,6 @@
 import { KafkaAuthentication } from './kafka-authentication';
 import { refuse } from '../../core/guarantees/message';
-import { ExposedBy, ExposurePlan } from '../../core/plan';
+import { ExposureType, ExposurePlan } from '../../core/plan';
 import { formatValue } from '../../core/props/values';
 import {
   DNS_NAME,
@@ -166,7 +166,7 @@ export class KafkaExternalAccess {
         change: `write firstNodePort: ${MIN_NODE_PORT}`,
       });
     }
-    const { publishHost, ...exposure } = { by: ExposedBy.NODE_PORT, ...resolveCommonExposure(path, options) };
+    const { publishHost, ...exposure } = { type: ExposureType.NODE_PORT, ...resolveCommonExposure(path, options) };
     const publish = publishHost ? { publishHost } : {};
     return new KafkaExternalAccess(
       requiresPassword(path, options),
@@ -188,8 +188,8 @@ export class KafkaExternalAccess {
     checkSeparateHosts(path, bootstrapHost, brokerHost);
     return new KafkaExternalAccess(
       requiresPassword(path, options),
-      { by: ExposedBy.ROUTE, host: bootstrapHost },
-      { by: ExposedBy.ROUTE, host: brokerHost },
+      { type: ExposureType.ROUTE, host: bootstrapHost },
+      { type: ExposureType.ROUTE, host: brokerHost },
     );
   }
 
@@ -205,10 +205,10 @@ export class KafkaExternalAccess {
 
 /** Returns the address that external clients connect to first. */
 export function externalAddress(
-  { _bootstrap: { by, host, nodePort } }: KafkaExternalAccess,
+  { _bootstrap: { type, host, nodePort } }: KafkaExternalAccess,
   listenerPort: number,
 ): string {
-  return `${host}:${by === ExposedBy.ROUTE ? ROUTER_PORT : (nodePort ?? listenerPort)}`;
+  return `${host}:${type === ExposureType.ROUTE ? ROUTER_PORT : (nodePort ?? listenerPort)}`;
 }
 
 /** Returns the external names for the brokers' certificate. */

@@ -26,7 +26,7 @@ export const CAPTURES = 'captures';
 export const IMPORT = 'import';
 /** The certificate with which Jobs log in as the superuser. No user can have this name. */
 export const SUPERUSER = 'postgres';
-export const PORT = { name: 'postgresql', number: 5432 };
+export const PORT = { name: 'postgresql', containerPort: 5432 };
 
 /**
  * The mount path of the volume. The data is in a folder below it, because initdb refuses a folder that contains

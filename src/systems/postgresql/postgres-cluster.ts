@@ -126,7 +126,7 @@ export class PostgresCluster extends DataCluster implements IPostgresCluster {
   /** The host name to which clients connect: that of the pooler, otherwise that of the primary. */
   public readonly host: string;
   /** The port to which clients connect. */
-  public readonly port = PORT.number;
+  public readonly port = PORT.containerPort;
   private readonly users: ClusterUsers<PostgresUser>;
   private readonly captures: Captures;
   private readonly databases: PostgresDatabase[] = [];
@@ -151,7 +151,7 @@ export class PostgresCluster extends DataCluster implements IPostgresCluster {
       path: this.node.path,
       major: props.version.proven ? props.version.major : undefined,
       hasOperator,
-      keepsAcknowledgedWrites: plan.promise.keepsAcknowledgedWrites,
+      keepsAcknowledgedWrites: plan.guarantees.keepsAcknowledgedWrites,
       hasStandbys: props.replicas > 1,
     };
     this.users = this._manageUsers<PostgresUser>({

@@ -23,7 +23,7 @@ import {
   Credentials,
   EndpointPlan,
   EndpointRole,
-  RoleTold,
+  MemberSelection,
   TaskPlan,
   WorkloadPlan,
 } from '../../core/plan';
@@ -128,7 +128,7 @@ export class PostgresEngine implements LibraryEngine<PostgresOptions> {
       ...common,
       components,
       groups: [...common.groups, ...(pooler ? [poolerGroup(pooler)] : [])],
-      budgets: components
+      pdbs: components
         .filter(({ replicas }) => replicas > 1)
         .map(({ name }) => ({ components: [name], maxUnavailable: 1 })),
     };
@@ -147,11 +147,11 @@ function commonPlan(request: PlanRequest, options: PostgresOptions): WorkloadPla
     system: SYSTEM,
     version: version.version,
     ...(!version.proven && { unproven: `${SYSTEM} ${version.major}` }),
-    promise: request.promise,
+    guarantees: request.guarantees,
     site: request.site,
     components: [serverComponent(request, options)],
     groups: [replicationGroup(request)],
-    budgets: [],
+    pdbs: [],
     endpoints: endpoints(options),
     certificates: [
       serverCertificate(request, options),
@@ -175,7 +175,7 @@ function endpoints({ acceptsPlaintext, externalAccess }: PostgresOptions): Endpo
     component: SERVER,
     port: PORT.name,
     role: EndpointRole.PRIMARY,
-    told: RoleTold.ALL,
+    selectedBy: MemberSelection.ALL,
     encrypted: !acceptsPlaintext,
     credentials: Credentials.PASSWORD,
   };

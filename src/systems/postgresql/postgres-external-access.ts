@@ -1,5 +1,5 @@
 import { refuse } from '../../core/guarantees/message';
-import { ExposedBy, ExposurePlan } from '../../core/plan';
+import { ExposureType, ExposurePlan } from '../../core/plan';
 import { formatValue } from '../../core/props/values';
 import {
   DNS_NAME,
@@ -90,7 +90,7 @@ export class PostgresExternalAccess {
       });
     }
     return new PostgresExternalAccess({
-      by: ExposedBy.NODE_PORT,
+      type: ExposureType.NODE_PORT,
       host,
       nodePort,
       ...resolveCommonExposure(path, options),

@@ -6,13 +6,13 @@ import { checkRunnerFeatures } from './runner-features';
 import { batchMonitoring } from './watching';
 import { refuse } from '../../core/guarantees/message';
 import {
-  ComponentLife,
-  DoneWhen,
+  ComponentKind,
+  SuccessPolicy,
   Failure,
   LossEffect,
-  PodFact,
+  PodField,
   Takeover,
-  UpdateOrder,
+  UpdateStrategy,
   WorkloadPlan,
 } from '../../core/plan';
 import { DO_NOT_DISRUPT } from '../../core/props/nodes';
@@ -43,18 +43,18 @@ export function batchPlan(request: BatchRequest, application: Application): Work
       pods,
       monitoring: batchMonitoring(request),
       driver: {
-        life: ComponentLife.RUN_TO_COMPLETION,
-        update: { order: UpdateOrder.REPLACE, ...(!schedule && { asks: NEW_RUN_REMEDY }) },
-        finish: {
-          doneWhen: DoneWhen.ANY,
+        kind: ComponentKind.JOB,
+        update: { strategy: UpdateStrategy.REPLACE, ...(!schedule && { asks: NEW_RUN_REMEDY }) },
+        job: {
+          successPolicy: SuccessPolicy.ANY,
           fatalExitCodes: [EXIT_FILES_LOST],
-          attempts,
-          deadlineSeconds,
+          backoffLimit: attempts,
+          activeDeadlineSeconds: deadlineSeconds,
           suspended,
           schedule,
           after,
         },
-        podVariables: { RUN_ID: PodFact.JOB },
+        fieldRefs: { RUN_ID: PodField.JOB_NAME },
         pod: { ...pods, annotations: { ...DRIVER_ANNOTATIONS, ...pods?.annotations } },
       },
     },
@@ -66,7 +66,7 @@ export function batchPlan(request: BatchRequest, application: Application): Work
     workName,
     queue,
     // A lost driver interrupts the work. It continues after the failure, not during it.
-    promise: { survives: Failure.NONE, keepsAcknowledgedWrites: false, servesDuringMaintenance: false },
+    guarantees: { survives: Failure.NONE, keepsAcknowledgedWrites: false, servesDuringMaintenance: false },
     groups: [
       {
         ...group,
@@ -74,7 +74,7 @@ export function batchPlan(request: BatchRequest, application: Application): Work
         components: [DRIVER],
         copies: 1,
         lossOfOne: LossEffect.START_OVER,
-        startOvers: attempts,
+        maxRestarts: attempts,
       },
       {
         ...group,

@@ -22,14 +22,14 @@ import { METRICS_SETTINGS } from './watching';
 import { refuse } from '../../core/guarantees/message';
 import {
   Audience,
-  ComponentLife,
+  ComponentKind,
   ComponentPlan,
   FlowEnd,
   MonitoringPlan,
   PortPlan,
   ProgramPlan,
   ResourcePlan,
-  UpdateOrder,
+  UpdateStrategy,
   WorkloadPlan,
 } from '../../core/plan';
 import { withoutUndefined } from '../../core/plan/absent';
@@ -77,7 +77,7 @@ interface SparkRequest extends Pick<
   | 'pods'
   | 'flows'
   | 'secrets'
-  | 'configs'
+  | 'configMaps'
   | 'stores'
   | 'executors'
   | 'maxExecutors'
@@ -90,23 +90,23 @@ interface SparkRequest extends Pick<
   readonly settings?: Record<string, string>;
   readonly monitoring?: MonitoringPlan;
   /** The workload type of the driver, and its further fields. */
-  readonly driver: Pick<ComponentPlan, 'life' | 'update'> & Partial<ComponentPlan>;
+  readonly driver: Pick<ComponentPlan, 'kind' | 'update'> & Partial<ComponentPlan>;
 }
 
 const DEFAULT_DRIVER_BYTES = 2048 * MIB;
 const DEFAULT_EXECUTOR_BYTES = 4096 * MIB;
 const BLOCK_MANAGER_PORT: PortPlan = {
   name: 'blocks',
-  number: BLOCKS_PORT,
+  containerPort: BLOCKS_PORT,
   audience: Audience.PEERS,
   peers: [DRIVER, EXECUTOR],
 };
 const DRIVER_PORTS: PortPlan[] = [
-  { name: 'rpc', number: RPC_PORT, audience: Audience.PEERS, peers: [EXECUTOR] },
+  { name: 'rpc', containerPort: RPC_PORT, audience: Audience.PEERS, peers: [EXECUTOR] },
   { ...BLOCK_MANAGER_PORT, peers: [EXECUTOR] },
   // The web UI has no authentication and can end jobs, so only kubectl port-forward and, with metrics, Prometheus reach
   // it.
-  { name: UI_PORT_NAME, number: UI_PORT, audience: Audience.PEERS },
+  { name: UI_PORT_NAME, containerPort: UI_PORT, audience: Audience.PEERS },
 ];
 
 /** Returns the number of tasks that an executor runs at the same time. */
@@ -115,7 +115,10 @@ export function resolveExecutorCores(path: string, { coresPerExecutor = 1 }: Spa
 }
 
 /** Returns the plan without guarantees and groups. */
-export function sparkPlan(request: SparkRequest, application: Application): Omit<WorkloadPlan, 'promise' | 'groups'> {
+export function sparkPlan(
+  request: SparkRequest,
+  application: Application,
+): Omit<WorkloadPlan, 'guarantees' | 'groups'> {
   const { path, name, namespaceName, site, flows, monitoring, acceptedRisks } = request;
   const { options, program } = application;
   const { version, image } = options;
@@ -134,14 +137,14 @@ export function sparkPlan(request: SparkRequest, application: Application): Omit
     resolvePodResources(path, DRIVER, 1, application),
     resolvePodResources(path, EXECUTOR, cores, application),
   ];
-  const { volume, diskBytes } = localVolume(path, options);
+  const { volume, ephemeralStorageBytes } = localVolume(path, options);
   if (volume.bytes === undefined) warnOfDiskLimit(path, site, 'executorResources', 'shuffle data');
-  const graceSeconds = executorGraceSeconds(site);
+  const gracePeriodSeconds = executorGraceSeconds(site);
   const config = checkSparkConfig(path, options.config, monitoring ? METRICS_SETTINGS : {});
   checkOverwriteMode(path, data, config);
-  checkOfficialImage(path, options, objectStores, request.configs.length > 0);
+  checkOfficialImage(path, options, objectStores, request.configMaps.length > 0);
   const settings = {
-    ...defaultSettings(version, graceSeconds),
+    ...defaultSettings(version, gracePeriodSeconds),
     ...storeSettings(path, version, objectStores, config),
     ...kmsSettings(path, allStores),
     ...s3CommitSettings({ data, checkpoints, pods }, config),
@@ -171,14 +174,14 @@ export function sparkPlan(request: SparkRequest, application: Application): Omit
   });
   const common = {
     image,
-    user: SPARK_USER,
+    runAsUser: SPARK_USER,
     userName: 'spark',
     // the root file system is read-only, and a volume at the image's own working directory would hide programs in it
-    workingDirectory: '/tmp',
+    workingDir: '/tmp',
     environment: { HOME: '/tmp' },
     secretVariables,
     secrets: request.secrets,
-    configs: request.configs,
+    configMaps: request.configMaps,
     identity,
     stores: objectStores,
     ...(javaAuthorities.length > 0 && { javaAuthorities }),
@@ -199,22 +202,22 @@ export function sparkPlan(request: SparkRequest, application: Application): Omit
       pod: request.pods,
       ...request.driver,
       environment: { ...common.environment, ...start.environment, ...request.driver.environment },
-      podVariables: { ...start.podVariables, ...request.driver.podVariables },
+      fieldRefs: { ...start.fieldRefs, ...request.driver.fieldRefs },
     },
     {
       ...common,
       name: EXECUTOR,
-      life: ComponentLife.STATELESS,
+      kind: ComponentKind.DEPLOYMENT,
       launchedBy: { component: DRIVER, variable: EXECUTOR_POD },
       replicas: request.maxExecutors ?? request.executors,
-      resources: { ...executor.resources, diskBytes },
+      resources: { ...executor.resources, ephemeralStorageBytes: ephemeralStorageBytes },
       ports: [BLOCK_MANAGER_PORT],
       volumes: [volume],
       shared: sharedVolumePlans(workStores),
       interruptible: options.spot ?? false,
       // Spark adds the preStop hook
-      farewell: { waitSeconds: 0, stopSeconds: 0, graceSeconds },
-      update: { order: UpdateOrder.ALL_AT_ONCE },
+      termination: { preStopSeconds: 0, stopSeconds: 0, gracePeriodSeconds },
+      update: { strategy: UpdateStrategy.RECREATE },
       pod: executorPods(path, site, options, request.pods),
     },
   ];
@@ -231,7 +234,7 @@ export function sparkPlan(request: SparkRequest, application: Application): Omit
     claims: sharedClaimPlans(path, allStores),
     flows,
     // A PDB would only delay drains: the driver has no standby, and evicted executors move their data.
-    budgets: [],
+    pdbs: [],
     endpoints: [],
     certificates: [],
     tasks: [],

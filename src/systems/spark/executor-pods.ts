@@ -1,6 +1,6 @@
 import { SparkOptions } from './spark-options';
 import { refuse } from '../../core/guarantees/message';
-import { PodPlan, SitePlan, VolumePlan } from '../../core/plan';
+import { PodOptions, SitePlan, VolumePlan } from '../../core/plan';
 import { spotNodePlacement } from '../../core/props/nodes';
 import { checkPodsProp, IDENTITY_FIELDS, mergePodOptions, refusePodFields } from '../../core/props/pod';
 import { resolveDiskBytes } from '../../core/props/resources';
@@ -17,10 +17,11 @@ const MAX_GRACE_SECONDS = 120;
 export function localVolume(
   path: string,
   { localDisk, executorResources }: SparkOptions,
-): { volume: VolumePlan; diskBytes?: number } {
-  const diskBytes = resolveDiskBytes(path, executorResources, 'executorResources');
-  if (localDisk === undefined) return { volume: { ...LOCAL_DIR, durable: false, bytes: diskBytes }, diskBytes };
-  if (diskBytes !== undefined) {
+): { volume: VolumePlan; ephemeralStorageBytes?: number } {
+  const ephemeralStorageBytes = resolveDiskBytes(path, executorResources, 'executorResources');
+  if (localDisk === undefined)
+    return { volume: { ...LOCAL_DIR, persistent: false, bytes: ephemeralStorageBytes }, ephemeralStorageBytes };
+  if (ephemeralStorageBytes !== undefined) {
     refuse({
       path,
       what: 'executorResources.ephemeralStorage',
@@ -39,7 +40,7 @@ export function localVolume(
       change: 'write localDisk: { size: Size.gibibytes(100) }',
     });
   }
-  return { volume: { ...LOCAL_DIR, durable: true, retain: false, bytes: kib * 1024, storageClass } };
+  return { volume: { ...LOCAL_DIR, persistent: true, retain: false, bytes: kib * 1024, storageClass } };
 }
 
 /** Returns the seconds in which an evicted executor ends its tasks and moves its data. */
@@ -52,8 +53,8 @@ export function executorPods(
   path: string,
   site: SitePlan,
   { spot, executorPods: executorOnly }: SparkOptions,
-  commonPods: PodPlan = {},
-): PodPlan {
+  commonPods: PodOptions = {},
+): PodOptions {
   refusePodFields(path, executorOnly, ['pullImages', ...IDENTITY_FIELDS], {
     problem: 'the driver and the executors share it, but it is in executorPods',
     change: 'move it to pods',

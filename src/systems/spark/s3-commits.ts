@@ -1,5 +1,5 @@
 import { refuse, warn } from '../../core/guarantees/message';
-import { ObjectStoreKind, PodPlan } from '../../core/plan';
+import { ObjectStoreKind, PodOptions } from '../../core/plan';
 import { StoreMount } from '../../core/store/store-mounts';
 
 /*
@@ -33,7 +33,7 @@ interface Stores {
   readonly data: StoreMount[];
   readonly checkpoints?: StoreMount;
   /** The user's additions to the pods, whose volumes the program may use too. */
-  readonly pods?: PodPlan;
+  readonly pods?: PodOptions;
 }
 
 /** Whether the program commits to S3, and `config` doesn't choose the committer that renames. */

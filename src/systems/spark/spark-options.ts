@@ -1,7 +1,7 @@
 import { Size } from 'cdk8s';
 import { ContainerResources } from 'cdk8s-plus-27';
 import { SparkVersion } from './spark-version';
-import { PodPlan } from '../../core/plan';
+import { PodOptions } from '../../core/plan';
 import { IStore } from '../../core/store';
 import { TrainingFiles } from '../../workloads/files/training-files';
 
@@ -89,7 +89,7 @@ export interface SparkOptions {
    * processor.
    * @default - none
    */
-  readonly executorPods?: PodPlan;
+  readonly executorPods?: PodOptions;
   /**
    * The store for event logs, which Spark's history server reads. In an object store the folder must exist.
    * @default - no event logs: the web UI ends with the driver

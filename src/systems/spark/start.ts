@@ -2,7 +2,7 @@ import { join } from 'path';
 import { EXECUTOR } from './identity';
 import { keepsExecutors } from './settings';
 import { sortedKeys } from '../../core/manifests/value';
-import { ComponentPlan, PodFact, ProgramPlan } from '../../core/plan';
+import { ComponentPlan, PodField, ProgramPlan } from '../../core/plan';
 import { strippedScriptReader } from '../../core/script/script-folder';
 import { COMPONENT_LABEL, INSTANCE_LABEL, NAME_LABEL } from '../../render/builtin/names';
 import { LATE_REFERENCES_SCRIPT } from '../../render/builtin/pods/late-references';
@@ -53,7 +53,7 @@ interface DriverStart {
 /** Returns the command of the driver, and the variables of its scripts. */
 export function driverStartFields(
   start: DriverStart,
-): Pick<ComponentPlan, 'command' | 'userWords' | 'lateVariables' | 'environment' | 'podVariables'> {
+): Pick<ComponentPlan, 'command' | 'userWords' | 'lateVariables' | 'environment' | 'fieldRefs'> {
   const {
     name,
     namespaceName,
@@ -88,7 +88,7 @@ export function driverStartFields(
     userWords: programArguments.length,
     ...(start.refersToScheduledTime && { lateVariables: [SCHEDULED_TIME] }),
     environment,
-    podVariables: { POD_NAME: PodFact.NAME, SPARK_DRIVER_BIND_ADDRESS: PodFact.ADDRESS },
+    fieldRefs: { POD_NAME: PodField.NAME, SPARK_DRIVER_BIND_ADDRESS: PodField.IP },
   };
 }
 

@@ -6,7 +6,7 @@ import { streamMonitoring } from './watching';
 import { fix } from '../../core/guarantees/fix';
 import { refuse } from '../../core/guarantees/message';
 import { storeExample } from '../../core/guarantees/store-example';
-import { ComponentLife, Failure, GroupPlan, LossEffect, Takeover, UpdateOrder, WorkloadPlan } from '../../core/plan';
+import { ComponentKind, Failure, GroupPlan, LossEffect, Takeover, UpdateStrategy, WorkloadPlan } from '../../core/plan';
 import { checkPodsProp } from '../../core/props/pod';
 import { storeMount } from '../../core/store/store-mounts';
 import { StreamProcessorProps, StreamRequest } from '../../workloads/stream';
@@ -40,7 +40,7 @@ export function checkStreamProps(path: string, props: StreamProcessorProps): voi
  * the same time. Two drivers would write the same checkpoint.
  */
 export function streamPlan(request: StreamRequest, application: Application): WorkloadPlan {
-  const { path, name, namespaceName, site, state, checkpointSeconds, promise } = request;
+  const { path, name, namespaceName, site, state, checkpointSeconds, guarantees } = request;
   if (!state) {
     return refuse({
       path,
@@ -62,8 +62,8 @@ export function streamPlan(request: StreamRequest, application: Application): Wo
       monitoring: streamMonitoring(request),
       settings: { [CHECKPOINT_LOCATION]: location },
       driver: {
-        life: ComponentLife.MEMBER,
-        update: { order: UpdateOrder.SERIAL },
+        kind: ComponentKind.STATEFUL_SET,
+        update: { strategy: UpdateStrategy.ROLLING_UPDATE },
         // Kubernetes deletes the executors with their driver
         ...(request.suspended && { suspended: true }),
         environment: { CHECKPOINT_DIR: location, CHECKPOINT_EVERY_SECONDS: String(checkpointSeconds) },
@@ -81,7 +81,7 @@ export function streamPlan(request: StreamRequest, application: Application): Wo
     holdsState: false,
     progress: { keptOutside: true, everySeconds: checkpointSeconds },
   };
-  return { ...plan, promise, groups: [driverGroup(request), executorGroup], operations: STREAM_OPERATIONS };
+  return { ...plan, guarantees, groups: [driverGroup(request), executorGroup], operations: STREAM_OPERATIONS };
 }
 
 /**
@@ -89,10 +89,10 @@ export function streamPlan(request: StreamRequest, application: Application): Wo
  * a StatefulSet on a lost node is replaced when the Node object is deleted. During the outage of a zone, no platform
  * guarantees that.
  */
-function driverGroup({ site, promise }: StreamRequest): GroupPlan {
+function driverGroup({ site, guarantees }: StreamRequest): GroupPlan {
   const isDriverReplaced =
-    promise.survives === Failure.NONE ||
-    (promise.survives === Failure.NODE && PLATFORMS_DELETING_LOST_NODES.includes(site.platform));
+    guarantees.survives === Failure.NONE ||
+    (guarantees.survives === Failure.NODE && PLATFORMS_DELETING_LOST_NODES.includes(site.platform));
   return {
     name: DRIVER,
     components: [DRIVER],
@@ -101,7 +101,7 @@ function driverGroup({ site, promise }: StreamRequest): GroupPlan {
     takeover: isDriverReplaced ? Takeover.NOT_NEEDED : Takeover.SAME_POD,
     lossOfOne: LossEffect.PAUSE,
     holdsState: false,
-    ...(promise.survives === Failure.NODE && {
+    ...(guarantees.survives === Failure.NODE && {
       moreBy: fix`use a platform that deletes the Node objects of lost machines, so that the driver is replaced`,
     }),
   };

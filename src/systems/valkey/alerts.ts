@@ -29,7 +29,7 @@ export function usedMemoryRatio(plan: WorkloadPlan): string {
 
 /** Returns the PromQL selector of the servers' PVCs, if they have any. */
 export function findPvcSelector({ name, namespaceName, components: [{ volumes }] }: WorkloadPlan): string | undefined {
-  if (!volumes?.some(({ durable }) => durable)) return undefined;
+  if (!volumes?.some(({ persistent }) => persistent)) return undefined;
   return `{namespace="${namespaceName}", persistentvolumeclaim=~"data-${name}-${SERVER}-[0-9]+"}`;
 }
 

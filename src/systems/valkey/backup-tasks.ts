@@ -95,13 +95,13 @@ function backupTask(request: BackupRequest, plan: WorkloadPlan, options: ValkeyO
     memoryMebibytes: 256,
     minDeadlineSeconds: 3600,
     initializeAgain: options.initializeAgain,
-    scratch: { name: 'snapshot', path: '/snapshot', durable: false, bytes: resources.memoryBytes },
+    scratch: { name: 'snapshot', path: '/snapshot', persistent: false, bytes: resources.memoryBytes },
     environment,
     secretVariables,
     secrets: [{ name: 'tls', secretName: tlsSecretName(request, SERVER), path: TLS_PATH, key: 'ca.crt' }],
     // The task that looks for backups has the same labels, and connects to the port of the Service.
     uses: ports
-      .filter(({ name, number }) => number === SERVER_PORT || name === plan.endpoints[0].port)
+      .filter(({ name, containerPort }) => containerPort === SERVER_PORT || name === plan.endpoints[0].port)
       .map(({ name }) => name),
   });
 }

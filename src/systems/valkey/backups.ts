@@ -39,7 +39,7 @@ export function resolveRecovery(
 ): Recovery {
   const { path, storage } = request;
   const { backup, restore, initializeAgain } = options;
-  if ((backup || restore) && !storage.durable) {
+  if ((backup || restore) && !storage.persistent) {
     refuse({
       path,
       what: backup ? 'backup' : 'restore',
@@ -65,7 +65,7 @@ export function resolveRecovery(
   };
   return {
     ...(planned && {
-      backup: withDrill(request, planned, backup.drill, { durable: false, bytes: memoryBytes, retain: false }),
+      backup: withDrill(request, planned, backup.drill, { persistent: false, bytes: memoryBytes, retain: false }),
     }),
     ...(restore && { restore: restorePlan(request, restore) }),
   };
@@ -95,7 +95,7 @@ export function withRecovery(
       ...(backup ? [backupSearchFile(request, backup, initializeAgain)] : []),
     ],
     ...(backup && {
-      configs: [
+      configMaps: [
         {
           name: 'initialized',
           configMapName: initializedConfigMap(request.name),

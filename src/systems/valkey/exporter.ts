@@ -9,7 +9,7 @@ import { PlanRequest } from '../../workloads/cluster/engine';
  * redis_exporter, which Valkey's own chart uses too: https://github.com/oliver006/redis_exporter
  */
 
-export const METRICS_PORT: PortPlan = { name: 'metrics', number: 9121, audience: Audience.MONITORING };
+export const METRICS_PORT: PortPlan = { name: 'metrics', containerPort: 9121, audience: Audience.MONITORING };
 
 /**
  * The exporter's user can only run INFO. With CONFIG GET it could read the administrator's password, and with SLOWLOG
@@ -56,8 +56,8 @@ export function withExporter(server: ComponentPlan, request: PlanRequest, image:
   return {
     ...server,
     ports: [...server.ports, METRICS_PORT],
-    companions: [
-      ...(server.companions ?? []),
+    sidecars: [
+      ...(server.sidecars ?? []),
       { name: 'metrics', image, command, memoryBytes: 64 * MIB, cpuMillis: 20, isolated },
     ],
   };

@@ -116,8 +116,8 @@ const VOLUME_FACTOR = 4;
  * Whether snapshots are written without compression. It is the slowest part of a full synchronization, during which the
  * primary must buffer all writes. A small volume keeps it, because its files may only fit when they are compressed.
  */
-export function omitsCompression({ bytes, durable }: StorageRequest, { dataMebibytes }: MemoryLayout): boolean {
-  return !durable || bytes / MIB >= VOLUME_FACTOR * dataMebibytes;
+export function omitsCompression({ bytes, persistent }: StorageRequest, { dataMebibytes }: MemoryLayout): boolean {
+  return !persistent || bytes / MIB >= VOLUME_FACTOR * dataMebibytes;
 }
 
 /** When a server replaces its append-only file by a copy of the data. */
@@ -145,7 +145,11 @@ export function rewriteThresholds({ bytes }: StorageRequest, { dataMebibytes }: 
  * Refuses a volume that is too small for the data, and warns of one with little room for rewrites. A volume must hold
  * the data twice: the former append-only file and the new one, or in a cache two snapshots that a replica has received.
  */
-export function checkVolume(path: string, { bytes, durable }: StorageRequest, { dataMebibytes }: MemoryLayout): void {
+export function checkVolume(
+  path: string,
+  { bytes, persistent }: StorageRequest,
+  { dataMebibytes }: MemoryLayout,
+): void {
   const size = Math.floor(bytes / MIB);
   const enlarged = `DataStorage.persistent(Size.gibibytes(${Math.ceil((VOLUME_FACTOR * dataMebibytes) / 1024)}))`;
   if (size < 2 * dataMebibytes) {
@@ -154,10 +158,10 @@ export function checkVolume(path: string, { bytes, durable }: StorageRequest, { 
       what: 'storage',
       got: `${size} MiB`,
       expected: `${2 * dataMebibytes} MiB or more, because the volume holds ${dataMebibytes} MiB of data twice while a file is replaced`,
-      change: durable ? `write storage: ${enlarged}` : 'remove storage',
+      change: persistent ? `write storage: ${enlarged}` : 'remove storage',
     });
   }
-  if (durable && size < VOLUME_FACTOR * dataMebibytes) {
+  if (persistent && size < VOLUME_FACTOR * dataMebibytes) {
     warn('valkey/small-volume', {
       path,
       what: 'storage',

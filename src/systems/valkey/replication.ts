@@ -54,7 +54,7 @@ export function minReplicasToWrite(replicas: number): number {
 }
 
 /** Refuses sizes and guarantees that Valkey with Sentinel can't provide. */
-export function checkReplication({ path, replicas, promise }: PlanRequest): void {
+export function checkReplication({ path, replicas, guarantees }: PlanRequest): void {
   if (replicas > MAX_REPLICAS) {
     refuse({
       path,
@@ -73,7 +73,7 @@ export function checkReplication({ path, replicas, promise }: PlanRequest): void
       change: `write replicas: ${replicas + 1}`,
     });
   }
-  if (!promise.keepsAcknowledgedWrites) return;
+  if (!guarantees.keepsAcknowledgedWrites) return;
   const members = Math.max(3, replicas),
     needed = minReplicasToWrite(members);
   refuse({

@@ -18,14 +18,14 @@ import {
 import { Images } from './images';
 import {
   Audience,
-  CheckPlan,
-  CompanionPlan,
-  ComponentLife,
+  ProbePlan,
+  SidecarPlan,
+  ComponentKind,
   ComponentPlan,
   FilePlan,
   PortPlan,
   SecretMountPlan,
-  UpdateOrder,
+  UpdateStrategy,
   ResourcePlan,
 } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
@@ -51,26 +51,26 @@ const REPAIR_SCRIPT = 'repair-aof.sh';
 const ALIVE_SCRIPT = 'alive.sh';
 
 /** Returns a probe that fails for a frozen process. */
-function freezeProbe(everySeconds: number, failures: number): CheckPlan {
+function freezeProbe(periodSeconds: number, failureThreshold: number): ProbePlan {
   return {
     command: scriptCommand(ALIVE_SCRIPT),
-    everySeconds,
+    periodSeconds,
     timeoutSeconds: 10,
-    failures,
+    failureThreshold,
   };
 }
 
 /** A minute is longer than the longest `failoverAfter`, so a frozen primary is replaced before it is restarted. */
-const RESTART_IF_FROZEN: CheckPlan = { ...freezeProbe(15, 5), graceSeconds: 5 };
+const RESTART_IF_FROZEN: ProbePlan = { ...freezeProbe(15, 5), terminationGracePeriodSeconds: 5 };
 
 function ports(replicas: number): PortPlan[] {
   const audience = Audience.CLIENTS;
   return replicas === 1
-    ? [{ name: CLIENT_PORT_NAME, number: SERVER_PORT, audience }]
+    ? [{ name: CLIENT_PORT_NAME, containerPort: SERVER_PORT, audience }]
     : [
-        { name: CLIENT_PORT_NAME, number: PROXY_PORT, audience },
-        { name: 'server', number: SERVER_PORT, audience, peers: [SERVER] },
-        { name: 'sentinel', number: SENTINEL_PORT, audience, peers: [SERVER] },
+        { name: CLIENT_PORT_NAME, containerPort: PROXY_PORT, audience },
+        { name: 'server', containerPort: SERVER_PORT, audience, peers: [SERVER] },
+        { name: 'sentinel', containerPort: SENTINEL_PORT, audience, peers: [SERVER] },
       ];
 }
 
@@ -78,10 +78,10 @@ function ports(replicas: number): PortPlan[] {
 export function withPlaintextPort(component: ComponentPlan): ComponentPlan {
   const plain: PortPlan[] =
     component.replicas === 1
-      ? [{ name: PLAIN, number: PLAIN_SERVER_PORT, audience: Audience.CLIENTS }]
+      ? [{ name: PLAIN, containerPort: PLAIN_SERVER_PORT, audience: Audience.CLIENTS }]
       : [
-          { name: PLAIN, number: PLAIN_PROXY_PORT, audience: Audience.CLIENTS },
-          { name: 'plain-server', number: PLAIN_SERVER_PORT, audience: Audience.PEERS, peers: [SERVER] },
+          { name: PLAIN, containerPort: PLAIN_PROXY_PORT, audience: Audience.CLIENTS },
+          { name: 'plain-server', containerPort: PLAIN_SERVER_PORT, audience: Audience.PEERS, peers: [SERVER] },
         ];
   return { ...component, ports: [...component.ports, ...plain] };
 }
@@ -90,14 +90,14 @@ export function withPlaintextPort(component: ComponentPlan): ComponentPlan {
  * Returns the Sentinel and the proxy that run beside each server. A Service can only select the primary by a label,
  * which needs an operator, or by readiness, which would block restarts and drains. So each pod has a proxy.
  */
-function sidecars(images: Images): CompanionPlan[] {
+function sidecars(images: Images): SidecarPlan[] {
   return [
     {
       name: 'sentinel',
       command: scriptCommand('sentinel.sh'),
       memoryBytes: 64 * MIB,
       cpuMillis: 50,
-      alive: RESTART_IF_FROZEN,
+      livenessProbe: RESTART_IF_FROZEN,
     },
     {
       name: 'proxy',
@@ -105,8 +105,8 @@ function sidecars(images: Images): CompanionPlan[] {
       command: scriptCommand('proxy.sh'),
       memoryBytes: 128 * MIB,
       cpuMillis: 100,
-      gate: freezeProbe(5, 2),
-      alive: RESTART_IF_FROZEN,
+      readinessProbe: freezeProbe(5, 2),
+      livenessProbe: RESTART_IF_FROZEN,
     },
   ];
 }
@@ -133,36 +133,36 @@ export function serverComponent(
   const { replicas, resources, storage } = request;
   return {
     name: SERVER,
-    life: ComponentLife.MEMBER,
+    kind: ComponentKind.STATEFUL_SET,
     replicas,
     image: images.server,
-    command: scriptCommand(storage.durable ? REPAIR_SCRIPT : 'server.sh'),
-    ...(replicas > 1 && { companions: sidecars(images) }),
-    user: VALKEY_USER,
+    command: scriptCommand(storage.persistent ? REPAIR_SCRIPT : 'server.sh'),
+    ...(replicas > 1 && { sidecars: sidecars(images) }),
+    runAsUser: VALKEY_USER,
     resources: { cpuMillis: requestedCpuMillis(resources, 250), cpuLimitMillis: resources.cpuLimitMillis, ...memory },
     ports: ports(replicas),
     environment: { HEADLESS: headlessDnsName(request, SERVER), REPLICAS: String(replicas) },
     secretVariables: [{ name: 'REDISCLI_AUTH', secretName: passwordSecret(request.name, ADMIN), key: 'password' }],
-    files: [...files, script(ALIVE_SCRIPT), ...(storage.durable ? [script(REPAIR_SCRIPT)] : [])],
+    files: [...files, script(ALIVE_SCRIPT), ...(storage.persistent ? [script(REPAIR_SCRIPT)] : [])],
     filesPath: FILES_PATH,
     volumes: [
       dataVolume(DATA_PATH, storage),
-      { name: 'run', path: '/tmp', bytes: 16 * MIB, durable: false, inMemory: true },
+      { name: 'run', path: '/tmp', bytes: 16 * MIB, persistent: false, inMemory: true },
     ],
     secrets: [{ name: 'tls', secretName: tlsSecretName(request, SERVER), path: TLS_PATH }],
-    alive: RESTART_IF_FROZEN,
+    livenessProbe: RESTART_IF_FROZEN,
     // A server that runs a long script answers no probe, and must stay Ready.
-    gate: {
+    readinessProbe: {
       command: scriptCommand('ready.sh'),
-      everySeconds: PROBE_SECONDS,
+      periodSeconds: PROBE_SECONDS,
       timeoutSeconds: 30,
-      failures: Math.ceil(failoverSeconds / PROBE_SECONDS) + 1,
+      failureThreshold: Math.ceil(failoverSeconds / PROBE_SECONDS) + 1,
     },
     // The limits of stop.sh, with time for servers that don't answer; then `shutdown-timeout`, and the last write to
     // the volume.
-    farewell: { command: scriptCommand('stop.sh'), waitSeconds: 90, stopSeconds: 20, graceSeconds: 110 },
-    placement: memberPlacement(request.promise, request.site, replicas),
-    update: { order: UpdateOrder.SERIAL },
+    termination: { preStop: scriptCommand('stop.sh'), preStopSeconds: 90, stopSeconds: 20, gracePeriodSeconds: 110 },
+    placement: memberPlacement(request.guarantees, request.site, replicas),
+    update: { strategy: UpdateStrategy.ROLLING_UPDATE },
     fullCopies: true,
     pod: request.pods,
   };

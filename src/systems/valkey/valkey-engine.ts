@@ -15,7 +15,7 @@ import { ValkeyEviction, ValkeyOptions } from './valkey-options';
 import { monitoring } from './watching';
 import { refuse } from '../../core/guarantees/message';
 import { Rule } from '../../core/guarantees/rule';
-import { Credentials, EndpointPlan, EndpointRole, RoleTold, WorkloadPlan } from '../../core/plan';
+import { Credentials, EndpointPlan, EndpointRole, MemberSelection, WorkloadPlan } from '../../core/plan';
 import { withoutUndefined } from '../../core/plan/absent';
 import { MIB } from '../../core/props/bytes';
 import { checkImageVersion } from '../../core/props/image';
@@ -57,7 +57,7 @@ export class ValkeyEngine implements LibraryEngine<ValkeyOptions> {
       name,
       namespaceName,
       replicas,
-      storage: { durable },
+      storage: { persistent },
       site,
       metrics,
     } = request;
@@ -77,20 +77,20 @@ export class ValkeyEngine implements LibraryEngine<ValkeyOptions> {
     const maxClients = resolveMaxClients(path, options, memoryBytes, replicas);
     const memory = resolveMemoryLayout(path, {
       limitBytes: memoryBytes,
-      forks: durable || replicas > 1,
+      forks: persistent || replicas > 1,
       maxMemory: options.maxMemory,
       maxClients,
     });
-    if (durable || replicas > 1) checkVolume(path, request.storage, memory);
+    if (persistent || replicas > 1) checkVolume(path, request.storage, memory);
     const config = checkUserSettings(path, options.config ?? {}, {
       isKnownVersion: version.proven,
       isRedis: images.isRedis,
     });
     const failoverSeconds = resolveFailoverSeconds(path, options.failoverAfter);
-    const aofRewrites = durable ? rewriteThresholds(request.storage, memory) : undefined;
+    const aofRewrites = persistent ? rewriteThresholds(request.storage, memory) : undefined;
     const { acceptsPlaintext } = options;
     // With Valkey's own default, a full cache would refuse writes.
-    const { eviction = durable ? ValkeyEviction.NONE : ValkeyEviction.ALL_KEYS_LRU } = options;
+    const { eviction = persistent ? ValkeyEviction.NONE : ValkeyEviction.ALL_KEYS_LRU } = options;
     const copiesReplies = majorOf(version.version) >= 9 && !images.isRedis;
     const files = serverFiles({
       replicas,
@@ -122,12 +122,12 @@ export class ValkeyEngine implements LibraryEngine<ValkeyOptions> {
       system: SYSTEM,
       version: version.version,
       ...(!version.proven && { unproven: `valkey ${version.minor}` }),
-      promise: request.promise,
+      guarantees: request.guarantees,
       site,
       components: [acceptsPlaintext ? withPlaintextPort(server) : server],
       commonFiles: SERVER,
       groups: [replicationGroup(replicas)],
-      budgets: replicas > 1 ? [{ components: [SERVER], maxUnavailable: 1 }] : [],
+      pdbs: replicas > 1 ? [{ components: [SERVER], maxUnavailable: 1 }] : [],
       endpoints: endpoints(options),
       certificates: [clusterCertificate(request, SERVER, [...serviceNames, ...memberDnsNames(request, SERVER, site)])],
       tasks: [],
@@ -157,7 +157,7 @@ function endpoints({ acceptsPlaintext, acceptsPasswordOnly }: ValkeyOptions): En
     component: SERVER,
     servicePort: SERVER_PORT,
     role: EndpointRole.ANY,
-    told: RoleTold.ALL,
+    selectedBy: MemberSelection.ALL,
     credentials: Credentials.PASSWORD,
   };
   return [

@@ -23,7 +23,7 @@ export function resolveBatchAfter(
 
 /** @throws if the application has ignored `after` */
 export function checkPlanHonoursAfter({ path, after }: BatchRequest, { system, components }: WorkloadPlan): void {
-  if (!after || components.some(({ finish }) => finish?.after)) return;
+  if (!after || components.some(({ job }) => job?.after)) return;
   refuse({
     path,
     what: 'after',

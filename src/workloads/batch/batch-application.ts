@@ -1,11 +1,11 @@
 import { MetricsRequest } from '../../core/metrics/metrics';
 import {
-  AcceptedRiskPlan,
+  AcceptedRisk,
   AfterPlan,
-  ConfigMountPlan,
+  ConfigMapMountPlan,
   Delivery,
   FlowPlan,
-  PodPlan,
+  PodOptions,
   QueuePlan,
   SchedulePlan,
   SecretMountPlan,
@@ -39,7 +39,7 @@ export interface BatchRequest {
    */
   readonly schedule?: SchedulePlan;
   /**
-   * The work that must succeed first. The plan must then have a component with `finish.after`.
+   * The work that must succeed first. The plan must then have a component with `job.after`.
    * @default - it starts immediately
    */
   readonly after?: AfterPlan;
@@ -74,7 +74,7 @@ export interface BatchRequest {
   /** Secrets that its pods need to connect to them. */
   readonly secrets: SecretMountPlan[];
   /** ConfigMaps that its pods need to connect to them. */
-  readonly configs: ConfigMountPlan[];
+  readonly configMaps: ConfigMapMountPlan[];
   /**
    * The object stores and shared volumes among them.
    * @default - none
@@ -96,14 +96,14 @@ export interface BatchRequest {
    * The user's additions to the pods.
    * @default - none
    */
-  readonly pods?: PodPlan;
+  readonly pods?: PodOptions;
   /**
    * The metrics exporter and how the metrics are scraped.
    * @default - no metrics
    */
   readonly metrics?: MetricsRequest;
   /** Rules that may be violated. */
-  readonly acceptedRisks: AcceptedRiskPlan[];
+  readonly acceptedRisks: AcceptedRisk[];
 }
 
 /**

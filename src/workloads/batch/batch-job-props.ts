@@ -4,7 +4,7 @@ import type { BatchJob } from './batch-job';
 import { ISink, ISource } from '../../core/flow';
 import { Risk } from '../../core/guarantees/risk';
 import { Metrics } from '../../core/metrics/metrics';
-import { Delivery, PodPlan } from '../../core/plan';
+import { Delivery, PodOptions } from '../../core/plan';
 import { Platform } from '../../core/platform/platform';
 import { DecisionOptions } from '../../core/props/decision';
 import { IBatchOperator } from '../../render/operator/batch-operator';
@@ -144,7 +144,7 @@ export interface BatchJobProps {
    * Labels, node selectors, tolerations, environment variables and other additions to all pods of the job.
    * @default - the `pods` of the platform, with which these are merged
    */
-  readonly pods?: PodPlan;
+  readonly pods?: PodOptions;
   /**
    * The platform: its nodes, storage classes and Kubernetes version.
    * @default - the platform that is applied to an enclosing construct, otherwise Kubernetes 1.27

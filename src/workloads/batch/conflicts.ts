@@ -6,9 +6,13 @@ import { ConflictPlan, Delivery, FlowDirection, FlowEnd, WorkloadPlan } from '..
 export function batchDeclaration(request: BatchRequest, plan: WorkloadPlan): Declaration<CommonRequest> {
   const { site, delivery, recoveryPointSeconds } = request;
   return {
-    request: { site, promise: { ...plan.promise, delivery, recoveryPointSeconds } },
-    plan: ({ promise }) => {
-      const edited = { ...request, delivery: promise.delivery, recoveryPointSeconds: promise.recoveryPointSeconds };
+    request: { site, guarantees: { ...plan.guarantees, delivery, recoveryPointSeconds } },
+    plan: ({ guarantees }) => {
+      const edited = {
+        ...request,
+        delivery: guarantees.delivery,
+        recoveryPointSeconds: guarantees.recoveryPointSeconds,
+      };
       return { ...plan, conflicts: [...plan.conflicts, ...batchConflicts(edited)] };
     },
     guarantees: ['delivery', 'recoveryPoint'],

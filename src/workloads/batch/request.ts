@@ -38,7 +38,7 @@ export function resolveBatchRequest(context: RequestContext, props: BatchJobProp
     refuse({
       path,
       what: 'suspended',
-      problem: `${queue.keptBy} decides when work in its queues starts, and would start this job as soon as there is capacity`,
+      problem: `${queue.controller} decides when work in its queues starts, and would start this job as soon as there is capacity`,
       change: `remove suspended, and hold the job back with ${queue.heldBackBy}; or remove queue`,
     });
   }

@@ -1,6 +1,6 @@
 import { BackupRequest, uploadPartMebibytes, rcloneClient } from './rclone';
 import { inlineSourcedScripts, sharedScriptFile } from './scripts';
-import { BackupPlan, ComponentPlan, FilePlan, RestorePlan, TaskPlan, TaskWhen, WorkloadPlan } from '../../core/plan';
+import { BackupPlan, ComponentPlan, FilePlan, RestorePlan, TaskPlan, TaskKind, WorkloadPlan } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
 import { folderOwner } from '../../core/store/folder-owner';
 import { BACKUP_TASK } from '../../render/backup-schedules';
@@ -33,18 +33,18 @@ interface SystemBackup extends Pick<
 export function scheduledBackupTask(request: BackupRequest, plan: WorkloadPlan, system: SystemBackup): TaskPlan {
   const { store, schedule, keepDays, restoresSeconds } = plan.backup!;
   const { secrets = [], secretVariables = [], scratch, initializeAgain } = system;
-  const [{ image, user }] = plan.components;
+  const [{ image, runAsUser }] = plan.components;
   const client = rcloneClient(request, store, plan.name);
   return {
     ...client,
     name: BACKUP_TASK,
-    when: TaskWhen.SCHEDULE,
+    kind: TaskKind.CRON_JOB,
     schedule,
     timeZone: 'Etc/UTC',
     // far more than a backup needs, so that it only ends pods that hang or are never scheduled
-    deadlineSeconds: Math.max(system.minDeadlineSeconds, 4 * restoresSeconds),
+    activeDeadlineSeconds: Math.max(system.minDeadlineSeconds, 4 * restoresSeconds),
     image,
-    user,
+    runAsUser,
     command: [
       'bash',
       '-c',
@@ -64,9 +64,9 @@ export function scheduledBackupTask(request: BackupRequest, plan: WorkloadPlan, 
     },
     secretVariables: [...client.secretVariables, ...secretVariables],
     secrets: [...secrets, ...client.secrets],
-    configs: [KUBERNETES_CA],
+    configMaps: [KUBERNETES_CA],
     files: [],
-    closed: true,
+    deniesIngress: true,
     uses: system.uses,
   };
 }
@@ -94,9 +94,9 @@ export function newestBackupTask(request: BackupRequest, plan: WorkloadPlan, sys
   return {
     ...client,
     name: BACKUP_TASK,
-    when: TaskWhen.ONCE,
+    kind: TaskKind.JOB,
     image,
-    user: plan.components[0].user,
+    runAsUser: plan.components[0].runAsUser,
     command: ['bash', `/etc/task/files/${script.name}`],
     memoryBytes: 256 * MIB,
     cpuMillis: 50,
@@ -109,7 +109,7 @@ export function newestBackupTask(request: BackupRequest, plan: WorkloadPlan, sys
       ...(initializeAgain && { INITIALIZE_AGAIN: initializeAgain }),
     },
     secrets: [...secrets, ...client.secrets],
-    configs: [KUBERNETES_CA],
+    configMaps: [KUBERNETES_CA],
     files: [script, ...[...OWNER_SCRIPTS, 'newest-backup.sh'].map(sharedScriptFile), OPENSSL_API_SCRIPT],
     // `create` can't be limited to names
     permissions: [

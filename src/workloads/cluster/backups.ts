@@ -58,11 +58,11 @@ export function backupBytesPerSecond(path: string, { speed }: DeclaredBackup): n
  * Returns the plan of backups that are full copies of the data at their start, with the RPO and RTO that they provide
  * for a full volume.
  */
-export function fullCopyBackupPlan({ path, promise, storage }: PlanRequest, options: DeclaredBackup): BackupPlan {
+export function fullCopyBackupPlan({ path, guarantees, storage }: PlanRequest, options: DeclaredBackup): BackupPlan {
   const store = options.store.toRequest().objects!;
   const copySeconds = Math.ceil(storage.bytes / backupBytesPerSecond(path, options));
   // A copy has the data of its start, and can only be restored after its end.
-  const maxIntervalSeconds = (promise.recoveryPointSeconds ?? Infinity) - copySeconds;
+  const maxIntervalSeconds = (guarantees.recoveryPointSeconds ?? Infinity) - copySeconds;
   const [, derivedSchedule] =
     SCHEDULES.find(([seconds]) => seconds <= maxIntervalSeconds) ?? SCHEDULES[SCHEDULES.length - 1];
   const schedule = checkCron(path, 'backup.schedule', options.schedule ?? derivedSchedule);

@@ -51,8 +51,8 @@ export function removalEdits<Options>(
 
 function storageEdits({ storage }: PlanRequest): PropEdits<PlanRequest> {
   const edit: Edit<PlanRequest> = {
-    fix: storage.durable ? fix`remove retain: false from storage` : fix`use DataStorage.persistent() for storage`,
-    apply: (request) => ({ ...request, storage: { ...storage, durable: true, retain: true } }),
+    fix: storage.persistent ? fix`remove retain: false from storage` : fix`use DataStorage.persistent() for storage`,
+    apply: (request) => ({ ...request, storage: { ...storage, persistent: true, retain: true } }),
   };
   return { rules: [Rule.STORAGE_DURABLE, Rule.RECOVERY_PROVIDED], edits: storage.retain ? [] : [edit] };
 }

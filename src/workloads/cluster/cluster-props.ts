@@ -7,7 +7,7 @@ import { Certificates } from '../../core/certificates/certificates';
 import { Guarantees } from '../../core/guarantees/guarantees';
 import { Risk } from '../../core/guarantees/risk';
 import { Metrics } from '../../core/metrics/metrics';
-import { PodPlan } from '../../core/plan';
+import { PodOptions } from '../../core/plan';
 import { Platform } from '../../core/platform/platform';
 import { DecisionOptions } from '../../core/props/decision';
 import { IClusterOperator } from '../../render/operator/cluster-operator';
@@ -74,7 +74,7 @@ export interface BaseClusterProps {
    * Labels, node selectors, tolerations, sidecars and other additions to all pods of the cluster.
    * @default - the `pods` of the platform, with which these are merged
    */
-  readonly pods?: PodPlan;
+  readonly pods?: PodOptions;
   /**
    * Registry, with an optional path, that replaces the one of the engine's images: `registry.example.com/mirror`.
    * @default - the `imageRegistry` of the platform, otherwise the registry of the engine's images

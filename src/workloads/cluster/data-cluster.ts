@@ -30,7 +30,7 @@ import { Rule } from '../../core/guarantees/rule';
 import { replaceImage } from '../../core/manifests/image-fields';
 import {
   CertificatePlan,
-  ComponentLife,
+  ComponentKind,
   ComponentPlan,
   ConflictPlan,
   ContentPlan,
@@ -115,7 +115,7 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
       replicas: checkWholeNumber(path, 'replicas', props.replicas, 1, 3),
       storage: storageOf(path, props.storage.toRequest()),
       resources: resolveResources(path, props.resources),
-      promise: resolveGuarantees(effectiveGuarantees(props)),
+      guarantees: resolveGuarantees(effectiveGuarantees(props)),
       site: withResolvedTokens(this, site), // engines sort the zones
       pods: checkPodsProp(path, props.pods),
       imageRegistry: checkImageRegistry(path, props.imageRegistry),
@@ -394,7 +394,7 @@ function chooseRenderer(path: string, props: DataClusterProps, namespaceName: st
  */
 function withGuardedRollouts(plan: WorkloadPlan): WorkloadPlan {
   const components = plan.components.map((component) =>
-    component.life === ComponentLife.MEMBER ? { ...component, guardedRollout: true } : component,
+    component.kind === ComponentKind.STATEFUL_SET ? { ...component, guardedRollout: true } : component,
   );
   return { ...plan, components };
 }

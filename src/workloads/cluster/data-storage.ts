@@ -42,7 +42,7 @@ export class DataStorage {
       });
     }
     return new DataStorage({
-      durable: true,
+      persistent: true,
       bytes: sizeInBytes(size),
       storageClass,
       retain: options.retain ?? true,
@@ -55,7 +55,7 @@ export class DataStorage {
    * @param limit the limit of each member; a pod that exceeds it is evicted
    */
   public static ephemeral(limit: Size): DataStorage {
-    return new DataStorage({ durable: false, bytes: sizeInBytes(limit), retain: false });
+    return new DataStorage({ persistent: false, bytes: sizeInBytes(limit), retain: false });
   }
 
   private constructor(private readonly request: StorageRequest) {}

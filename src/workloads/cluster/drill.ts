@@ -4,7 +4,7 @@ import { PlanRequest, StorageRequest } from './engine';
 import { BackupRequest, rcloneClient } from './rclone';
 import { inlineSourcedScripts, sharedScriptFile } from './scripts';
 import { refuse } from '../../core/guarantees/message';
-import { BackupPlan, FilePlan, TaskPlan, TaskWhen, WorkloadPlan } from '../../core/plan';
+import { BackupPlan, FilePlan, TaskPlan, TaskKind, WorkloadPlan } from '../../core/plan';
 import { withoutUndefined } from '../../core/plan/absent';
 import { MIB } from '../../core/props/bytes';
 import { checkCron } from '../../core/props/schedule';
@@ -37,7 +37,7 @@ export function withDrill(
       change: 'remove check, to test only that the backup has data',
     });
   }
-  const { durable, bytes, storageClass } = options.storage === undefined ? storage : options.storage.toRequest();
+  const { persistent, bytes, storageClass } = options.storage === undefined ? storage : options.storage.toRequest();
   if (!(bytes >= MIB)) {
     refuse({
       path,
@@ -53,7 +53,7 @@ export function withDrill(
       schedule,
       store: options.store === undefined ? backup.store : options.store.toRequest().objects!,
       check,
-      volume: { name: DRILL_TASK, path: '/drill', durable, bytes, storageClass },
+      volume: { name: DRILL_TASK, path: '/drill', persistent: persistent, bytes, storageClass },
       // A slow restore should end and report its duration.
       deadlineSeconds: Math.max(4 * HOUR, 4 * backup.restoresSeconds),
     },
@@ -82,11 +82,11 @@ interface SystemDrill {
  */
 export function drillTask(
   request: BackupRequest,
-  { components: [server], promise, backup }: WorkloadPlan,
+  { components: [server], guarantees, backup }: WorkloadPlan,
   system: SystemDrill,
 ): TaskPlan {
   const { schedule, store, check, volume, deadlineSeconds } = backup!.drill!;
-  const { recoveryPointSeconds, recoveryTimeSeconds } = promise;
+  const { recoveryPointSeconds, recoveryTimeSeconds } = guarantees;
   const {
     restorePasses = 1,
     maxDataAgeSeconds = recoveryPointSeconds ?? backup!.losesSeconds + RESTORE_STARTUP_SECONDS,
@@ -96,16 +96,16 @@ export function drillTask(
   return {
     ...client,
     name: DRILL_TASK,
-    when: TaskWhen.SCHEDULE,
+    kind: TaskKind.CRON_JOB,
     schedule,
     timeZone: 'Etc/UTC',
-    deadlineSeconds,
+    activeDeadlineSeconds: deadlineSeconds,
     // The PVC is only deleted with the pod. The alert for an overdue drill then takes over from that for a failed one.
-    keptSeconds: 24 * HOUR,
-    attempts: 0,
+    ttlSecondsAfterFinished: 24 * HOUR,
+    backoffLimit: 0,
     fatalExitCodes: [EXIT_GUARANTEE_MISSED],
     image: server.image,
-    user: server.user,
+    runAsUser: server.runAsUser,
     userName: server.userName,
     command: [
       'bash',
@@ -130,6 +130,6 @@ export function drillTask(
       }),
     },
     files: [],
-    closed: true,
+    deniesIngress: true,
   };
 }

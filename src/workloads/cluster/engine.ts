@@ -1,5 +1,5 @@
 import { MetricsRequest } from '../../core/metrics/metrics';
-import { AcceptedRiskPlan, PodPlan, PromisePlan, SitePlan, WorkloadPlan } from '../../core/plan';
+import { AcceptedRisk, PodOptions, GuaranteeFacts, SitePlan, WorkloadPlan } from '../../core/plan';
 import { ResourceRequest } from '../../core/props/resources';
 
 /**
@@ -7,7 +7,7 @@ import { ResourceRequest } from '../../core/props/resources';
  */
 export interface StorageRequest {
   /** Whether the storage is persistent. */
-  readonly durable: boolean;
+  readonly persistent: boolean;
   /** Size in bytes. For local storage it is the limit. */
   readonly bytes: number;
   /**
@@ -36,14 +36,14 @@ export interface PlanRequest {
   /** The resources of each member. */
   readonly resources: ResourceRequest;
   /** The guarantees. */
-  readonly promise: PromisePlan;
+  readonly guarantees: GuaranteeFacts;
   /** The platform. */
   readonly site: SitePlan;
   /**
    * The user's additions to the pods.
    * @default - none
    */
-  readonly pods?: PodPlan;
+  readonly pods?: PodOptions;
   /**
    * Registry, with an optional path, that replaces the one of the engine's default images.
    * @default - the registry of the engine's images
@@ -77,7 +77,7 @@ export interface PlanRequest {
    */
   readonly drainsFirst?: boolean;
   /** Rules that may be violated. */
-  readonly acceptedRisks: AcceptedRiskPlan[];
+  readonly acceptedRisks: AcceptedRisk[];
 }
 
 /**

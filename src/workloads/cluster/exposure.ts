@@ -1,5 +1,5 @@
 import { refuse } from '../../core/guarantees/message';
-import { ExposedBy, ExposurePlan } from '../../core/plan';
+import { ExposureType, ExposurePlan } from '../../core/plan';
 import { isAddressRange, addressRangesCode } from '../../core/props/address-range';
 import { suggestValidSpelling, stringLiteralCode } from '../../core/props/hint-code';
 import { formatValue } from '../../core/props/values';
@@ -45,7 +45,7 @@ export function resolveLoadBalancer(path: string, options: LoadBalancerOptions):
     });
   }
   return {
-    by: ExposedBy.LOAD_BALANCER,
+    type: ExposureType.LOAD_BALANCER,
     ...resolveCommonExposure(path, options),
     ...(internet && { internet }),
     sourceRanges: allowedSourceRanges,

@@ -3,7 +3,7 @@ import { IDataEngine, PlanRequest } from './engine';
 import { PropEdits } from '../../core/guarantees/declaration';
 import { refuse } from '../../core/guarantees/message';
 import { mapImages } from '../../core/manifests/image-fields';
-import { ComponentLife, TaskPlan, WorkloadPlan } from '../../core/plan';
+import { ComponentKind, TaskPlan, WorkloadPlan } from '../../core/plan';
 import { resolveMemoryRequest } from '../../core/props/resources';
 import { GROUPS_ANNOTATION } from '../../render/builtin/annotations/member-state';
 import { sortedJson } from '../../render/builtin/content-hash';
@@ -48,7 +48,7 @@ function withPodsAndRegistry(plan: WorkloadPlan, { pods, imageRegistry }: PlanRe
     ...plan,
     components: plan.components.map((one) => ({
       ...withOptions(one),
-      companions: mapImages(one.companions, mapImage),
+      sidecars: mapImages(one.sidecars, mapImage),
     })),
     tasks: plan.tasks.map(withOptions),
     scriptImage: plan.scriptImage && mapImage(plan.scriptImage),
@@ -102,12 +102,12 @@ function checkSizesAreUsed({ components }: WorkloadPlan, { path, storage, resour
 export function annotateGroups(workload: PlannedWorkload): void {
   const { plan } = workload;
   for (const component of plan.components) {
-    const { name, life, launchedBy } = component;
+    const { name, kind, launchedBy } = component;
     const groups = plan.groups.filter(({ components }) => components.includes(name));
-    if (groups.length === 0 || launchedBy || life === ComponentLife.RUN_TO_COMPLETION) continue;
+    if (groups.length === 0 || launchedBy || kind === ComponentKind.JOB) continue;
     const facts = groups.map(({ components: _, moreBy: __, progress: ___, ...group }) => group);
     workload
-      .object(life === ComponentLife.MEMBER ? 'StatefulSet' : 'Deployment', podOwnerName(plan, component))
+      .object(kind === ComponentKind.STATEFUL_SET ? 'StatefulSet' : 'Deployment', podOwnerName(plan, component))
       .metadata.addAnnotation(GROUPS_ANNOTATION, sortedJson(facts));
   }
 }

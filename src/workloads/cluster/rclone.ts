@@ -1,11 +1,11 @@
 import { PlanRequest } from './engine';
 import {
   BorrowedFilePlan,
-  IdentityPlan,
+  CloudIdentity,
   ObjectStoreKind,
   ObjectStoreRequest,
   SecretMountPlan,
-  SecretVariablePlan,
+  SecretVariable,
 } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
 import { checkImage } from '../../core/props/image';
@@ -27,11 +27,11 @@ const MIN_PART_MEBIBYTES = 8;
 /** The parts of a pod that reads or writes the backups of a cluster. */
 interface RcloneClient {
   readonly environment: Record<string, string>;
-  readonly secretVariables: SecretVariablePlan[];
+  readonly secretVariables: SecretVariable[];
   /** The private CA of the store. Add these to the other Secrets of the pod. */
   readonly secrets: SecretMountPlan[];
   readonly borrowed: BorrowedFilePlan[];
-  readonly identity: IdentityPlan;
+  readonly identity: CloudIdentity;
   readonly stores: ObjectStoreRequest[];
 }
 

@@ -1,5 +1,5 @@
 import { refuse, warn } from '../../core/guarantees/message';
-import { ComponentLife, WorkloadPlan } from '../../core/plan';
+import { ComponentKind, WorkloadPlan } from '../../core/plan';
 import { Renderer } from '../../render/renderer';
 
 /**
@@ -19,7 +19,7 @@ export function withRestartHold(
     : `${renderer.name} restarts the members itself, and only pausing the operator would defer that`;
   if (obstacle === undefined) {
     const components = plan.components.map((component) =>
-      component.life === ComponentLife.MEMBER
+      component.kind === ComponentKind.STATEFUL_SET
         ? { ...component, update: { ...component.update, held: true } }
         : component,
     );

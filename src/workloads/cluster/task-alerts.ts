@@ -2,7 +2,7 @@ import { drillAlerts } from './drill-alerts';
 import { Rule } from '../../core/guarantees/rule';
 import { Alert, MINUTE } from '../../core/metrics/alerts';
 import { failedJobsCondition, failedCronJobCondition } from '../../core/metrics/job-outcomes';
-import { AlertSeverity, BackupPlan, TaskWhen, WorkloadPlan } from '../../core/plan';
+import { AlertSeverity, BackupPlan, TaskKind, WorkloadPlan } from '../../core/plan';
 import { BACKUP_TASK } from '../../render/backup-schedules';
 import { partName, TASK_HASH_LENGTH } from '../../render/builtin/names';
 
@@ -18,7 +18,7 @@ import { partName, TASK_HASH_LENGTH } from '../../render/builtin/names';
 export function taskAlerts(prefix: string, plan: WorkloadPlan): Alert[] {
   const { backup, tasks } = plan;
   const makesBackups =
-    backup !== undefined && tasks.some(({ name, when }) => name === BACKUP_TASK && when === TaskWhen.SCHEDULE);
+    backup !== undefined && tasks.some(({ name, kind }) => name === BACKUP_TASK && kind === TaskKind.CRON_JOB);
   return [
     jobFailedAlert(prefix, plan),
     ...(makesBackups ? [backupFailedAlert(prefix, plan), backupOldAlert(prefix, plan, backup)] : []),
@@ -77,8 +77,8 @@ export function backupAgeQuery(plan: WorkloadPlan): string {
  * Returns the age that the newest backup may have. The schedule provides less than `recoveryPoint` only if the user has
  * accepted that risk.
  */
-export function maxBackupAgeSeconds({ promise }: WorkloadPlan, { losesSeconds }: BackupPlan): number {
-  return Math.max(promise.recoveryPointSeconds ?? 0, losesSeconds);
+export function maxBackupAgeSeconds({ guarantees }: WorkloadPlan, { losesSeconds }: BackupPlan): number {
+  return Math.max(guarantees.recoveryPointSeconds ?? 0, losesSeconds);
 }
 
 function backupOldAlert(prefix: string, plan: WorkloadPlan, backup: BackupPlan): Alert {
@@ -86,7 +86,7 @@ function backupOldAlert(prefix: string, plan: WorkloadPlan, backup: BackupPlan):
   return {
     name: `${prefix}BackupOld`,
     rule: Rule.RECOVERY_PROVIDED.id,
-    severity: plan.promise.recoveryPointSeconds === undefined ? AlertSeverity.WARNING : AlertSeverity.CRITICAL,
+    severity: plan.guarantees.recoveryPointSeconds === undefined ? AlertSeverity.WARNING : AlertSeverity.CRITICAL,
     expression: `${backupAgeQuery(plan)} > ${seconds}`,
     // for the start of the backup's pod, and for a restart of kube-state-metrics
     forSeconds: 5 * MINUTE,

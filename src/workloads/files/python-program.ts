@@ -37,7 +37,7 @@ export function withPythonProgram(
   const folders = new Set([script && posix.dirname(script), WORKING_DIRECTORY]);
   const setup = program.setup === undefined ? undefined : resolveSetup(path, program.setup);
   const owner = plan.components.find((component) => component.program)!;
-  const isImmutableJob = hasRuns && operatorName === undefined && owner.finish?.after === undefined;
+  const isImmutableJob = hasRuns && operatorName === undefined && owner.job?.after === undefined;
   const withFiles = (component: ComponentPlan): ComponentPlan => {
     if (files.length === 0) return component;
     const { image, pod = {} } = component;
@@ -45,7 +45,7 @@ export function withPythonProgram(
     const PYTHONPATH = [...folders, pod.environment?.PYTHONPATH].filter(Boolean).join(':');
     return {
       ...component,
-      workingDirectory: WORKING_DIRECTORY,
+      workingDir: WORKING_DIRECTORY,
       workingFiles: { files, image, pinned, owner: owner.name, hashed: !hasRuns },
       pod: { ...pod, environment: { ...pod.environment, PYTHONPATH } },
     };

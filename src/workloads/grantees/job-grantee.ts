@@ -2,7 +2,7 @@ import { Chart } from 'cdk8s';
 import { INetworkPolicyPeer } from 'cdk8s-plus-27';
 import { GrantedFolder, GrantedValue, Grantee, GranteeContainer } from './grantee';
 import { rightsOfWorkload } from './workload-rights';
-import { ComponentPlan, PodPlan, SecretMountPlan, SitePlan } from '../../core/plan';
+import { ComponentPlan, PodOptions, SecretMountPlan, SitePlan } from '../../core/plan';
 import { withoutShadowedVariables } from '../../core/platform/defaults';
 import { variableNames } from '../../core/props/pod';
 import { addAccessRecord, recordMetadata } from '../../render/access-record';
@@ -86,7 +86,7 @@ function declaredVariableNames(site: SitePlan, { environment, secretVariables = 
 
 function withFolder(component: ComponentPlan, { volumeName: name, path, source }: GrantedFolder): ComponentPlan {
   if ('configMapName' in source) {
-    return { ...component, configs: [...(component.configs ?? []), { name, path, ...source }] };
+    return { ...component, configMaps: [...(component.configMaps ?? []), { name, path, ...source }] };
   }
   if ('rootsImage' in source) {
     return { ...component, borrowed: [...(component.borrowed ?? []), publicRootsFile(name, path, source.rootsImage)] };
@@ -103,7 +103,7 @@ function withVariable(component: ComponentPlan, [name, value]: [string, GrantedV
   return { ...component, pod, environment, secretVariables: [...secretVariables, { name, ...value }] };
 }
 
-type Variables = Pick<PodPlan, 'environment' | 'secretVariables'>;
+type Variables = Pick<PodOptions, 'environment' | 'secretVariables'>;
 
 function withoutVariable(name: string, variables: Variables): Required<Variables> {
   const { [name]: _, ...environment } = variables.environment ?? {};

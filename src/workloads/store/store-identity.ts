@@ -4,7 +4,7 @@ import { formatMessage, refuse, createWarnOnce } from '../../core/guarantees/mes
 import type * as k8s from '../../core/manifests/k8s';
 import { groupByKeys, memoize } from '../../core/manifests/lookups';
 import { PlainObject } from '../../core/manifests/write/plain-object';
-import { IdentityPlan } from '../../core/plan';
+import { CloudIdentity } from '../../core/plan';
 import { chartNamespace } from '../../core/props/construct';
 import { isObjectName } from '../../core/props/object-name';
 import { Grantee, GranteeContainer } from '../grantees/grantee';
@@ -48,7 +48,7 @@ export function grantCloudIdentity(
   call: CallSite,
   grantee: Grantee,
   containers: GranteeContainer[],
-  { annotations = {}, podLabels }: IdentityPlan = {},
+  { annotations = {}, podLabels }: CloudIdentity = {},
 ): void {
   const { object } = grantee;
   if (!object) {

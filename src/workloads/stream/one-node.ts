@@ -6,7 +6,7 @@ import { ClaimAccess, ComponentPlan, Failure, WorkloadPlan } from '../../core/pl
  * failure must be survived. A program that accepts the risk `storage/shared` places the pods itself.
  */
 export function withPodsOnOneNode(plan: WorkloadPlan): WorkloadPlan {
-  if (plan.promise.survives !== Failure.NONE) return plan;
+  if (plan.guarantees.survives !== Failure.NONE) return plan;
   if (plan.acceptedRisks.some(({ rule }) => rule === Rule.STORAGE_SHARED.id)) return plan;
 
   const claims = (plan.claims ?? []).filter(({ access }) => access === ClaimAccess.ONE_NODE).map(({ name }) => name);
@@ -16,13 +16,13 @@ export function withPodsOnOneNode(plan: WorkloadPlan): WorkloadPlan {
       .filter(hasSeveralPods)
       .flat(),
   );
-  const mustSpread = [...sharing].some(({ placement = [] }) => placement.some(({ hard }) => hard));
+  const mustSpread = [...sharing].some(({ placement = [] }) => placement.some(({ required }) => required));
   if (sharing.size === 0 || mustSpread) return plan;
   return { ...plan, onOneNode: [...sharing].map(({ name }) => name) };
 }
 
 function componentsThatMount({ components }: WorkloadPlan, claim: string): ComponentPlan[] {
-  return components.filter(({ shared = [] }) => shared.some((volume) => volume.claim === claim));
+  return components.filter(({ shared = [] }) => shared.some((volume) => volume.claimName === claim));
 }
 
 function hasSeveralPods(components: ComponentPlan[]): boolean {

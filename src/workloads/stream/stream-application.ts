@@ -5,11 +5,11 @@ import { FlowDatabase } from '../../core/flow/flow-database';
 import { FlowServer } from '../../core/flow/flow-server';
 import { MetricsRequest } from '../../core/metrics/metrics';
 import {
-  AcceptedRiskPlan,
-  ConfigMountPlan,
+  AcceptedRisk,
+  ConfigMapMountPlan,
   FlowPlan,
-  PodPlan,
-  PromisePlan,
+  PodOptions,
+  GuaranteeFacts,
   SecretMountPlan,
   SitePlan,
   WorkloadPlan,
@@ -60,7 +60,7 @@ export interface StreamRequest {
   /** Secrets that its pods need to connect to them. */
   readonly secrets: SecretMountPlan[];
   /** ConfigMaps that its pods need to connect to them. */
-  readonly configs: ConfigMountPlan[];
+  readonly configMaps: ConfigMapMountPlan[];
   /**
    * The release: numbers and dots, without leading zeros. The plan must then have a component whose `run` is derived
    * from it.
@@ -79,19 +79,19 @@ export interface StreamRequest {
   readonly restoreFrom?: SavepointRequest;
   /**
    * Whether it is paused. It keeps its state. The plan must then have a component with `suspended`, or with
-   * `finish.suspended`.
+   * `job.suspended`.
    * @default false
    */
   readonly suspended?: boolean;
   /** The guarantees. */
-  readonly promise: PromisePlan;
+  readonly guarantees: GuaranteeFacts;
   /** The platform. */
   readonly site: SitePlan;
   /**
    * The user's additions to the pods.
    * @default - none
    */
-  readonly pods?: PodPlan;
+  readonly pods?: PodOptions;
   /**
    * Registry, with an optional path, that replaces the one of the application's default images.
    * @default - the registry of the application's images
@@ -109,7 +109,7 @@ export interface StreamRequest {
    */
   readonly maxLagSeconds?: number;
   /** Rules that may be violated. */
-  readonly acceptedRisks: AcceptedRiskPlan[];
+  readonly acceptedRisks: AcceptedRisk[];
 }
 
 /**

@@ -17,8 +17,8 @@ export function streamDeclaration(
   return {
     request,
     plan: (edited) => {
-      const promise = withDefaultDelivery(edited.promise, edited.state !== undefined);
-      return withPodsOnOneNode(application.plan(withDefaultSinkUse({ ...edited, promise }, unwrapped)));
+      const guarantees = withDefaultDelivery(edited.guarantees, edited.state !== undefined);
+      return withPodsOnOneNode(application.plan(withDefaultSinkUse({ ...edited, guarantees }, unwrapped)));
     },
     guarantees: ['survives', 'servesDuringMaintenance', 'delivery', 'recoveryPoint'],
     props: request.flows.filter(mayHaveTransactions).map(transactionEdits),
@@ -28,7 +28,7 @@ export function streamDeclaration(
 
 /** Without `Delivery.EXACTLY_ONCE`, only the sinks that the user has wrapped are written in transactions. */
 function withDefaultSinkUse(request: StreamRequest, unwrapped: string[]): StreamRequest {
-  if (request.promise.delivery === Delivery.EXACTLY_ONCE) return request;
+  if (request.guarantees.delivery === Delivery.EXACTLY_ONCE) return request;
   const flows = request.flows.map((flow) =>
     flow.end === FlowEnd.TRANSACTIONAL && unwrapped.includes(flow.name) ? { ...flow, end: FlowEnd.PLAIN } : flow,
   );

@@ -1,6 +1,6 @@
 import { Duration } from 'cdk8s';
 import { resolveGuarantees } from '../../core/guarantees/guarantees';
-import { Delivery, Failure, PromisePlan } from '../../core/plan';
+import { Delivery, Failure, GuaranteeFacts } from '../../core/plan';
 
 /**
  * The guarantees of a stream processor.
@@ -31,7 +31,7 @@ export interface StreamGuarantees {
 }
 
 /** Fills in the defaults of a stream processor's guarantees. */
-export function resolveStreamGuarantees(guarantees: StreamGuarantees = {}): PromisePlan {
+export function resolveStreamGuarantees(guarantees: StreamGuarantees = {}): GuaranteeFacts {
   const { delivery, survives, servesDuringMaintenance = false, recoveryPoint } = guarantees;
   return {
     ...resolveGuarantees({ survives, servesDuringMaintenance, recoveryPoint }),
@@ -40,6 +40,6 @@ export function resolveStreamGuarantees(guarantees: StreamGuarantees = {}): Prom
 }
 
 /** A processor with `state` loses no record, unless its user accepts that risk. */
-export function withDefaultDelivery(promise: PromisePlan, hasState: boolean): PromisePlan {
-  return hasState ? { ...promise, delivery: promise.delivery ?? Delivery.AT_LEAST_ONCE } : promise;
+export function withDefaultDelivery(guarantees: GuaranteeFacts, hasState: boolean): GuaranteeFacts {
+  return hasState ? { ...guarantees, delivery: guarantees.delivery ?? Delivery.AT_LEAST_ONCE } : guarantees;
 }

@@ -5,7 +5,7 @@ import { StreamGuarantees } from './stream-guarantees';
 import { ISink, ISource } from '../../core/flow';
 import { Risk } from '../../core/guarantees/risk';
 import { Metrics } from '../../core/metrics/metrics';
-import { PodPlan } from '../../core/plan';
+import { PodOptions } from '../../core/plan';
 import { Platform } from '../../core/platform/platform';
 import { DecisionOptions } from '../../core/props/decision';
 import { IStore } from '../../core/store';
@@ -117,7 +117,7 @@ export interface StreamProcessorProps {
    * processor.
    * @default - the `pods` of the platform, with which these are merged
    */
-  readonly pods?: PodPlan;
+  readonly pods?: PodOptions;
   /**
    * The platform: its zones, storage classes and Kubernetes version.
    * @default - the platform that is applied to an enclosing construct, otherwise Kubernetes 1.27 without known zones

@@ -16,7 +16,7 @@ import { FlowClient, FlowOptions } from '../../core/flow/flow-client';
 import { refuse } from '../../core/guarantees/message';
 import { declareRisks } from '../../core/guarantees/named-violations';
 import { storeExample } from '../../core/guarantees/store-example';
-import { Automation, Delivery, MechanismPlan, PromisePlan, SitePlan, WorkloadPlan } from '../../core/plan';
+import { Automation, Delivery, MechanismPlan, GuaranteeFacts, SitePlan, WorkloadPlan } from '../../core/plan';
 import { resolveSite } from '../../core/platform/construct-site';
 import { withPlatformDefaults } from '../../core/platform/defaults';
 import { resolveAcceptedRisks, requireChartNamespace, resolveConstructName } from '../../core/props/construct';
@@ -59,10 +59,10 @@ export class StreamProcessor extends Construct implements IPodSelector, INetwork
     const site = resolveSite(this, props.platform);
     props.platform?.applyTo(this);
     props = withPlatformDefaults(path, site, props);
-    const promise = withDefaultDelivery(resolveStreamGuarantees(props.guarantees), props.state !== undefined);
+    const guarantees = withDefaultDelivery(resolveStreamGuarantees(props.guarantees), props.state !== undefined);
     const renderer = chooseRenderer(path, props, this.namespaceName, site);
     const grantee = registerJobGrantee(this, this.namespaceName, this.processorName);
-    const declared = this.resolveRequest(path, props, promise, site, {
+    const declared = this.resolveRequest(path, props, guarantees, site, {
       ...flowOptions,
       whenPlanned: grantee.whenPlanned,
     });
@@ -132,7 +132,7 @@ export class StreamProcessor extends Construct implements IPodSelector, INetwork
   private resolveRequest(
     path: string,
     props: StreamProcessorProps,
-    promise: PromisePlan,
+    guarantees: GuaranteeFacts,
     site: SitePlan,
     flowOptions: FlowOptions & Pick<FlowClient, 'whenPlanned'>,
   ): StreamRequest {
@@ -187,14 +187,14 @@ export class StreamProcessor extends Construct implements IPodSelector, INetwork
         name: this.processorName,
         namespaceName: this.namespaceName,
         peer: this,
-        delivery: promise.delivery ?? Delivery.AT_LEAST_ONCE,
+        delivery: guarantees.delivery ?? Delivery.AT_LEAST_ONCE,
         ...flowOptions,
       }),
       release: resolveStreamRelease(path, props, startSavepoint),
       upgrade: stopSavepoint,
       restoreFrom: startSavepoint,
       ...(props.suspended && { suspended: true }),
-      promise,
+      guarantees,
       site,
       ...(props.pods && { pods: props.pods }),
       imageRegistry: checkImageRegistry(path, props.imageRegistry),

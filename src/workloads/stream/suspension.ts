@@ -1,7 +1,7 @@
 import { suspendedAlert } from './alerts';
 import { StreamRequest } from './stream-application';
 import { refuse } from '../../core/guarantees/message';
-import { ComponentLife, ComponentPlan, WorkloadPlan } from '../../core/plan';
+import { ComponentKind, ComponentPlan, WorkloadPlan } from '../../core/plan';
 
 /**
  * Returns the plan with the alerts of a suspended processor, if it is suspended.
@@ -25,6 +25,6 @@ export function withSuspension({ path, suspended }: StreamRequest, plan: Workloa
   return { ...plan, monitoring: { ...monitoring, alerts: [suspendedAlert(runbooks)] } };
 }
 
-function isStopped({ life, suspended, finish }: ComponentPlan): boolean {
-  return (life === ComponentLife.RUN_TO_COMPLETION ? finish?.suspended : suspended) ?? false;
+function isStopped({ kind, suspended, job }: ComponentPlan): boolean {
+  return (kind === ComponentKind.JOB ? job?.suspended : suspended) ?? false;
 }

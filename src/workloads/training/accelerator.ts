@@ -1,6 +1,6 @@
 import { DeviceSlice } from './framework';
 import { refuse } from '../../core/guarantees/message';
-import { PodPlan, SitePlan } from '../../core/plan';
+import { PodOptions, SitePlan } from '../../core/plan';
 import { suggestValidSpelling } from '../../core/props/hint-code';
 import { formatValue, checkWholeNumber } from '../../core/props/values';
 
@@ -92,7 +92,7 @@ export class Accelerator {
    * @throws if the platform does not have these accelerators, or no node label for the model
    * @internal
    */
-  public _nodePlacement(path: string, site: SitePlan): PodPlan {
+  public _nodePlacement(path: string, site: SitePlan): PodOptions {
     const { accelerators: platformDevices } = site;
     const device = platformDevices?.find(({ resource }) => resource === this.resource);
     if (platformDevices && !device) {

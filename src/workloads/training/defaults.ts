@@ -1,4 +1,4 @@
-import { PodPlan } from '../../core/plan';
+import { PodOptions } from '../../core/plan';
 import { variableNames } from '../../core/props/pod';
 
 /** Variables of the library that the job also works without, so the user may set them. */
@@ -15,7 +15,7 @@ const OVERRIDABLE_VARIABLES = [
 
 /** Returns the variables without the defaults that the user overrides. */
 export function withoutOverriddenDefaults(
-  pods: PodPlan | undefined,
+  pods: PodOptions | undefined,
   variables: Record<string, string>,
 ): Record<string, string> {
   const overriddenNames = variableNames(pods);

@@ -50,12 +50,12 @@ export function withEntryPoint(
   if (args === undefined) return withAppendedArgs(request, component, props.args?.length ?? 0);
   const scriptNeed = findScriptNeed(request, component, props);
   if (scriptNeed) checkScriptsCanRun(path, props, scriptNeed);
-  const { command: _, copiedVariables: __, ranks, finish, ...rest } = component;
+  const { command: _, copiedVariables: __, ranks, job, ...rest } = component;
   return {
     ...rest,
-    entryPointArgs: args,
+    args: args,
     ranks: ranks && { ...ranks, startSeconds: undefined },
-    finish: finish && { ...finish, zeroWhenStopped: false },
+    job: job && { ...job, zeroWhenStopped: false },
   };
 }
 
@@ -64,13 +64,13 @@ function withAppendedArgs(request: TrainingRequest, component: ComponentPlan, co
   const { command = [] } = component;
   // A custom framework may have changed the command.
   if (count === 0 || command.length !== request.command.length) return { ...component, userWords: command.length };
-  const [words, entryPointArgs] = [command.slice(0, -count), command.slice(-count)];
-  return { ...component, command: words, userWords: words.length, entryPointArgs };
+  const [words, args] = [command.slice(0, -count), command.slice(-count)];
+  return { ...component, command: words, userWords: words.length, args };
 }
 
 function findScriptNeed(
   { oneTemplate }: TrainingRequest,
-  { command = [], finish, ranks, replicas, sweep }: ComponentPlan,
+  { command = [], job, ranks, replicas, sweep }: ComponentPlan,
   { startDeadline }: TrainingJobProps,
 ): ScriptNeed | undefined {
   if (command.length > 0) {
@@ -80,10 +80,10 @@ function findScriptNeed(
     const alternative = 'write operator: JobSetController.existing({ ... })';
     return { what: 'framework', purpose: 'sets the variables of each role', alternative };
   }
-  if (finish?.stall) {
+  if (job?.stall) {
     return { what: 'stalledAfter', purpose: 'records the progress', alternative: 'remove stalledAfter' };
   }
-  if (startDeadline !== undefined && ranks && replicas > 1 && !finish?.schedule) {
+  if (startDeadline !== undefined && ranks && replicas > 1 && !job?.schedule) {
     return { what: 'startDeadline', purpose: 'waits for the other pods', alternative: 'remove startDeadline' };
   }
   if (sweep?.ranking) return { what: 'sweep.best', purpose: 'ranks the trials', alternative: 'remove best' };

@@ -1,16 +1,16 @@
 import {
-  AcceptedRiskPlan,
+  AcceptedRisk,
   ClaimPlan,
-  FarewellPlan,
-  IdentityPlan,
+  TerminationPlan,
+  CloudIdentity,
   ObjectStoreRequest,
-  PodPlan,
+  PodOptions,
   ProgressPlan,
-  PromisePlan,
+  GuaranteeFacts,
   QueuePlan,
   ResourcePlan,
   SecretMountPlan,
-  SecretVariablePlan,
+  SecretVariable,
   SharedVolumePlan,
   SitePlan,
   VolumePlan,
@@ -72,7 +72,7 @@ export interface TrainingRequest {
    */
   readonly environment: Record<string, string>;
   /** Environment variables with values from Secrets. */
-  readonly secretVariables: SecretVariablePlan[];
+  readonly secretVariables: SecretVariable[];
   /**
    * Secrets that are mounted as files, such as the private CA of the stores.
    * @default - none
@@ -88,7 +88,7 @@ export interface TrainingRequest {
    * The cloud identity (such as an IAM role) that the pods use.
    * @default - none
    */
-  readonly identity?: IdentityPlan;
+  readonly identity?: CloudIdentity;
   /**
    * The object stores that the pods connect to, for egress rules.
    * @default - none
@@ -97,11 +97,11 @@ export interface TrainingRequest {
   /** Whether the pods run on interruptible nodes (spot nodes), which can be removed at any time. */
   readonly interruptible: boolean;
   /** The additions of the user, the accelerators and the platform to the pods. */
-  readonly pods: PodPlan;
+  readonly pods: PodOptions;
   /** The same additions for pods of roles without devices. */
-  readonly podsWithoutDevices: PodPlan;
+  readonly podsWithoutDevices: PodOptions;
   /** The time for a last checkpoint, and the termination grace period. */
-  readonly farewell: FarewellPlan;
+  readonly termination: TerminationPlan;
   /**
    * Seconds within which all pods must have an address, if they need each other.
    * @default - no limit
@@ -113,7 +113,7 @@ export interface TrainingRequest {
    */
   readonly temporaryBytes?: number;
   /** How often the work may restart before it counts as failed: 0 or more. */
-  readonly startOvers: number;
+  readonly maxRestarts: number;
   /**
    * Seconds after which the work is stopped and counts as failed.
    * @default - no limit
@@ -129,18 +129,18 @@ export interface TrainingRequest {
    * The scheduler or queue that starts the pods together or not at all (gang scheduling).
    * @default - none
    */
-  readonly startedTogetherBy?: string;
+  readonly gangScheduler?: string;
   /**
    * The queue in which the work waits.
    * @default - none
    */
   readonly queue?: QueuePlan;
   /** The guarantees. */
-  readonly promise: PromisePlan;
+  readonly guarantees: GuaranteeFacts;
   /** The platform. */
   readonly site: SitePlan;
   /** Rules that may be violated. */
-  readonly acceptedRisks: AcceptedRiskPlan[];
+  readonly acceptedRisks: AcceptedRisk[];
 }
 
 /**

@@ -2,12 +2,12 @@ import { TrainingRequest } from './framework';
 import { refuse } from '../../core/guarantees/message';
 import {
   Audience,
-  ComponentLife,
-  DoneWhen,
+  ComponentKind,
+  SuccessPolicy,
   LossEffect,
   RanksPlan,
   Takeover,
-  UpdateOrder,
+  UpdateStrategy,
   WorkloadPlan,
 } from '../../core/plan';
 
@@ -22,7 +22,7 @@ interface Gang {
   /** How the pods find each other and divide the work. */
   readonly ranks: RanksPlan;
   /** When it is done. */
-  readonly doneWhen: DoneWhen;
+  readonly successPolicy: SuccessPolicy;
   /** Variables that get the value of another one, unless they have a value. */
   readonly copiedVariables?: Record<string, string>;
 }
@@ -35,7 +35,7 @@ const EXIT_SIGTERM = 143;
  * some of its pods, others need all.
  */
 export function gangPlan(request: TrainingRequest, gang: Gang): WorkloadPlan {
-  const { path, image, startOvers, deadlineSeconds, fatalExitCodes, suspended, progress, startedTogetherBy, ...rest } =
+  const { path, image, maxRestarts, deadlineSeconds, fatalExitCodes, suspended, progress, gangScheduler, ...rest } =
     request;
   const {
     command,
@@ -47,7 +47,7 @@ export function gangPlan(request: TrainingRequest, gang: Gang): WorkloadPlan {
     shared,
     interruptible,
     pods,
-    farewell,
+    termination,
     identity,
     ...more
   } = rest;
@@ -75,7 +75,7 @@ export function gangPlan(request: TrainingRequest, gang: Gang): WorkloadPlan {
     });
   }
   const ranks: RanksPlan = {
-    ...(elastic && { startPods: elastic.fewest }),
+    ...(elastic && { startPods: elastic.minReplicas }),
     ...gang.ranks,
     ...(shell && { startSeconds }),
   };
@@ -97,13 +97,13 @@ export function gangPlan(request: TrainingRequest, gang: Gang): WorkloadPlan {
     components: [
       {
         name,
-        life: ComponentLife.RUN_TO_COMPLETION,
+        kind: ComponentKind.JOB,
         replicas,
         image,
         command,
-        user,
+        runAsUser: user,
         resources,
-        ports: [{ name: ranks.port, number: gang.port, audience: Audience.PEERS, peers: [name] }],
+        ports: [{ name: ranks.port, containerPort: gang.port, audience: Audience.PEERS, peers: [name] }],
         // collective operations choose their ports while they run
         anyPortPeers: [name],
         environment,
@@ -118,13 +118,13 @@ export function gangPlan(request: TrainingRequest, gang: Gang): WorkloadPlan {
         identity,
         stores,
         interruptible,
-        farewell,
-        update: { order: UpdateOrder.REPLACE },
-        finish: {
-          doneWhen: gang.doneWhen,
+        termination,
+        update: { strategy: UpdateStrategy.REPLACE },
+        job: {
+          successPolicy: gang.successPolicy,
           // Kubernetes counts failed pods, and if one pod is lost, all of them fail
-          attempts: startOvers * replicas,
-          deadlineSeconds,
+          backoffLimit: maxRestarts * replicas,
+          activeDeadlineSeconds: deadlineSeconds,
           fatalExitCodes,
           uncountedExitCodes: [EXIT_SIGTERM],
           zeroWhenStopped: shell,
@@ -138,18 +138,18 @@ export function gangPlan(request: TrainingRequest, gang: Gang): WorkloadPlan {
         name: 'gang',
         components: [name],
         copies: replicas,
-        servesWith: ranks.elastic?.fewest ?? replicas,
+        servesWith: ranks.elastic?.minReplicas ?? replicas,
         takeover: Takeover.NOT_NEEDED,
         lossOfOne: LossEffect.START_OVER,
         holdsState: false,
         progress,
-        startOvers,
-        startedTogetherBy,
+        maxRestarts,
+        gangScheduler,
       },
     ],
-    // Each eviction interrupts all pods. A budget would spread the evictions over time, so the work would be
+    // Each eviction interrupts all pods. A PDB would spread the evictions over time, so the work would be
     // interrupted once for each node.
-    budgets: [],
+    pdbs: [],
     endpoints: [],
     certificates: [],
     tasks: [],

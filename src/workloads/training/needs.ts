@@ -1,4 +1,4 @@
-import { ComponentPlan, DoneWhen } from '../../core/plan';
+import { ComponentPlan, SuccessPolicy } from '../../core/plan';
 import { sortedJson } from '../../render/builtin/content-hash';
 
 /** The features that a training job may need from its controller. */
@@ -34,16 +34,16 @@ export enum Ability {
  * value for messages.
  */
 export function neededAbilities(component: ComponentPlan): [Ability, string, string][] {
-  const { finish, resources, ranks } = component;
+  const { job, resources, ranks } = component;
   const roles = ranks?.roles ?? [];
-  const codes = finish?.fatalExitCodes ?? [];
+  const codes = job?.fatalExitCodes ?? [];
   const roleWithOwnResources = roles.find(
     (role) => role.resources && sortedJson(role.resources) !== sortedJson(resources),
   );
   return [
     ...(ranks?.elastic
       ? [
-          [Ability.ELASTIC, 'elastic', `${ranks.elastic.fewest} to ${ranks.elastic.most} pods`] as [
+          [Ability.ELASTIC, 'elastic', `${ranks.elastic.minReplicas} to ${ranks.elastic.maxReplicas} pods`] as [
             Ability,
             string,
             string,
@@ -53,23 +53,19 @@ export function neededAbilities(component: ComponentPlan): [Ability, string, str
     ...(codes.length > 0
       ? [[Ability.FATAL_EXIT_CODES, 'fatalExitCodes', codes.join(', ')] as [Ability, string, string]]
       : []),
-    ...(finish?.countsEvictions
-      ? [[Ability.COUNT_EVICTIONS, 'countEvictions', 'true'] as [Ability, string, string]]
+    ...(job?.countsEvictions ? [[Ability.COUNT_EVICTIONS, 'countEvictions', 'true'] as [Ability, string, string]] : []),
+    ...(job?.activeDeadlineSeconds !== undefined
+      ? [[Ability.DEADLINE, 'deadline', `${job.activeDeadlineSeconds} seconds`] as [Ability, string, string]]
       : []),
-    ...(finish?.deadlineSeconds !== undefined
-      ? [[Ability.DEADLINE, 'deadline', `${finish.deadlineSeconds} seconds`] as [Ability, string, string]]
-      : []),
-    ...(finish?.suspended ? [[Ability.SUSPEND, 'suspended', 'true'] as [Ability, string, string]] : []),
-    ...(finish?.doneWhen === DoneWhen.FIRST && roles.length > 1
+    ...(job?.suspended ? [[Ability.SUSPEND, 'suspended', 'true'] as [Ability, string, string]] : []),
+    ...(job?.successPolicy === SuccessPolicy.FIRST && roles.length > 1
       ? [[Ability.CHIEF, 'framework', `success when the ${roles[0].name} is done`] as [Ability, string, string]]
       : []),
     ...(component.sweep
       ? [[Ability.SWEEP, 'sweep', `${component.sweep.trials.length} trials`] as [Ability, string, string]]
       : []),
-    ...(finish?.after ? [[Ability.AFTER, 'after', finish.after.name] as [Ability, string, string]] : []),
-    ...(finish?.schedule
-      ? [[Ability.SCHEDULE, 'schedule', `'${finish.schedule.cron}'`] as [Ability, string, string]]
-      : []),
+    ...(job?.after ? [[Ability.AFTER, 'after', job.after.name] as [Ability, string, string]] : []),
+    ...(job?.schedule ? [[Ability.SCHEDULE, 'schedule', `'${job.schedule.cron}'`] as [Ability, string, string]] : []),
     ...(roleWithOwnResources
       ? [
           [Ability.ROLES, 'resources', `separate resources for the role ${roleWithOwnResources.name}`] as [

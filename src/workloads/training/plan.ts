@@ -13,7 +13,7 @@ import { withTrainingMetrics } from './watching';
 import { acceleratorsPerWorker } from './workers';
 import { copiesInScriptImage, withWorkingFiles } from './working-files';
 import { refuse, warn } from '../../core/guarantees/message';
-import { ComponentPlan, DoneWhen, WorkingFilePlan, WorkloadPlan } from '../../core/plan';
+import { ComponentPlan, SuccessPolicy, WorkingFilePlan, WorkloadPlan } from '../../core/plan';
 import { isIntervalSchedule } from '../../core/props/cron';
 import { resolveSchedule, cronIntervalsSeconds } from '../../core/props/schedule';
 import { afterPlan, AwaitedJob, checkAfterIsAllowed } from '../../render/after';
@@ -67,7 +67,7 @@ export function trainingPlan(
 
 /** Returns the component with the placement that keeps its workers in one slice. */
 function withSlicePlacement({ slice }: TrainingRequest, component: ComponentPlan): ComponentPlan {
-  return slice ? { ...component, exclusiveBy: GKE_POOL_LABEL } : component;
+  return slice ? { ...component, exclusiveTopologyKey: GKE_POOL_LABEL } : component;
 }
 
 /** Returns the component with its schedule, or the job that it waits for. */
@@ -80,7 +80,7 @@ function withScheduleOrAfter(
   const { path, namespaceName, deadlineSeconds, startSeconds } = request;
   // Two starts at the same time would share the headless Service.
   const schedule = resolveSchedule(path, { schedule: props.schedule, timeZone: props.timeZone });
-  const finish = { doneWhen: DoneWhen.ALL, ...component.finish };
+  const finish = { successPolicy: SuccessPolicy.ALL, ...component.job };
   if (!earlier) {
     if (!schedule) return component;
     if (deadlineSeconds === undefined) {
@@ -102,9 +102,9 @@ function withScheduleOrAfter(
       });
     }
     // A CronJob counts an interval from its starting deadline on, so it would never reach the end of a longer one.
-    const lateSeconds = isIntervalSchedule(schedule.cron) ? undefined : startSeconds;
-    return { ...component, finish: { ...finish, schedule: { ...schedule, lateSeconds } } };
+    const startingDeadlineSeconds = isIntervalSchedule(schedule.cron) ? undefined : startSeconds;
+    return { ...component, job: { ...finish, schedule: { ...schedule, startingDeadlineSeconds } } };
   }
   checkAfterIsAllowed(path, schedule !== undefined, props.suspended);
-  return { ...component, finish: { ...finish, after: afterPlan(path, namespaceName, earlier, props) } };
+  return { ...component, job: { ...finish, after: afterPlan(path, namespaceName, earlier, props) } };
 }

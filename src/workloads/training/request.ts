@@ -11,7 +11,7 @@ import { resultVariables } from './stored-results';
 import { TrainingJobProps } from './training-props';
 import { refuse } from '../../core/guarantees/message';
 import { formatMiBOrGiB as inWords } from '../../core/guarantees/words';
-import { Failure, FarewellPlan, PodPlan, QueuePlan, ResourcePlan, SitePlan, VolumePlan } from '../../core/plan';
+import { Failure, TerminationPlan, PodOptions, QueuePlan, ResourcePlan, SitePlan, VolumePlan } from '../../core/plan';
 import { isPlatformDefault } from '../../core/platform/defaults';
 import { resolveAcceptedRisks } from '../../core/props/construct';
 import { checkImage } from '../../core/props/image';
@@ -86,14 +86,14 @@ export function resolveTrainingRequest(
     refuse({
       path,
       what: 'suspended',
-      got: `true in ${queue.name}, a queue of ${queue.keptBy}`,
-      expected: `only one of them, because ${queue.keptBy} decides when work starts, and would start this job as soon as there is capacity`,
+      got: `true in ${queue.name}, a queue of ${queue.controller}`,
+      expected: `only one of them, because ${queue.controller} decides when work starts, and would start this job as soon as there is capacity`,
       change: `remove suspended, and hold the job back with ${queue.heldBackBy}; or remove queue`,
     });
   }
   const resources = workerResources(path, props);
   const spotPlacement = spot ? [spotNodePlacement(path, site)] : [];
-  const startedTogetherBy = gangSchedulerName(mechanism, queue);
+  const gangScheduler = gangSchedulerName(mechanism, queue);
   return {
     path,
     name,
@@ -133,10 +133,10 @@ export function resolveTrainingRequest(
       ...spotPlacement,
     ]),
     podsWithoutDevices: workerPodOptions(site, workName, props, spotPlacement),
-    farewell: shutdownPlan(checkpoints),
+    termination: shutdownPlan(checkpoints),
     startSeconds: checkWholeSeconds(path, 'startDeadline', startDeadline, 'Duration.hours(1)'),
-    temporaryBytes: resolveTmpBytes(site, props, resources.diskBytes),
-    startOvers:
+    temporaryBytes: resolveTmpBytes(site, props, resources.ephemeralStorageBytes),
+    maxRestarts:
       checkWholeNumber(path, 'attempts', attempts, 0) + checkWholeNumber(path, 'interruptions', interruptions, 0),
     ...(props.deadline !== undefined && {
       deadlineSeconds: checkWholeSeconds(path, 'deadline', props.deadline, 'Duration.hours(24)'),
@@ -147,10 +147,10 @@ export function resolveTrainingRequest(
       keptOutside: checkpoints !== undefined,
       ...(checkpoints && { everySeconds: checkpoints.everySeconds }),
     },
-    startedTogetherBy,
+    gangScheduler,
     queue,
     // Lost pods and node drains interrupt the work. It continues after them, not during them.
-    promise: { survives: Failure.NONE, keepsAcknowledgedWrites: false, servesDuringMaintenance: false },
+    guarantees: { survives: Failure.NONE, keepsAcknowledgedWrites: false, servesDuringMaintenance: false },
     site,
     acceptedRisks: resolveAcceptedRisks(props.acceptedRisks),
   };
@@ -158,12 +158,12 @@ export function resolveTrainingRequest(
 
 function gangSchedulerName(mechanism: RequestContext['mechanism'], queue: QueuePlan | undefined): string | undefined {
   if (mechanism.startsTogether) return mechanism.name;
-  return queue?.startsTogether ? queue.keptBy : undefined;
+  return queue?.startsTogether ? queue.controller : undefined;
 }
 
 function workerResources(path: string, props: TrainingJobProps): ResourcePlan {
   const { resources, accelerators } = props;
-  const { cpuMillis, cpuLimitMillis, memoryBytes, memoryRequestBytes, diskBytes } = resolvePodResources(
+  const { cpuMillis, cpuLimitMillis, memoryBytes, memoryRequestBytes, ephemeralStorageBytes } = resolvePodResources(
     path,
     resources,
     'resources',
@@ -182,8 +182,8 @@ function workerResources(path: string, props: TrainingJobProps): ResourcePlan {
     cpuLimitMillis,
     memoryBytes: memoryBytes!,
     memoryRequestBytes,
-    diskBytes: resolveReservedBytes(path, props, diskBytes),
-    devices: accelerators?._devices,
+    ephemeralStorageBytes: resolveReservedBytes(path, props, ephemeralStorageBytes),
+    extendedResources: accelerators?._devices,
   };
 }
 
@@ -206,11 +206,11 @@ function sharedMemoryVolume(
       change: 'write a smaller size, or more resources.memory',
     });
   }
-  return { name: 'shm', path: '/dev/shm', durable: false, inMemory: true, bytes };
+  return { name: 'shm', path: '/dev/shm', persistent: false, inMemory: true, bytes };
 }
 
 /** Returns the user's additions to the pods, and those that the nodes need. */
-function workerPodOptions(site: SitePlan, workName: string, props: TrainingJobProps, added: PodPlan[]): PodPlan {
+function workerPodOptions(site: SitePlan, workName: string, props: TrainingJobProps, added: PodOptions[]): PodOptions {
   const { pods = {}, spot, continues } = props;
   // spot and accelerators are the job's own choice, so they win over the platform's selector
   const jobSelector = Object.entries(pods.nodeSelector ?? {}).filter(
@@ -236,7 +236,7 @@ function workerPodOptions(site: SitePlan, workName: string, props: TrainingJobPr
 }
 
 /** Returns the time to stop, in which the trainer writes a last checkpoint. */
-function shutdownPlan(checkpoints?: CheckpointRequest): FarewellPlan {
+function shutdownPlan(checkpoints?: CheckpointRequest): TerminationPlan {
   const stopSeconds = checkpoints?.takesSeconds ?? 0;
-  return { waitSeconds: 0, stopSeconds, graceSeconds: stopSeconds + SLACK_SECONDS };
+  return { preStopSeconds: 0, stopSeconds, gracePeriodSeconds: stopSeconds + SLACK_SECONDS };
 }

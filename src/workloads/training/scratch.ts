@@ -14,7 +14,7 @@ const DEFAULT_TMP_BYTES = Size.gibibytes(50).toKibibytes() * 1024;
 
 /** The declared resources of a pod, with the disk space that it reserves for /tmp. */
 export interface PodResources extends ResourceRequest {
-  readonly diskBytes?: number;
+  readonly ephemeralStorageBytes?: number;
 }
 
 /** Converts the resources of a worker or of another role. `what`: the prop, for messages. */
@@ -25,7 +25,7 @@ export function resolvePodResources(
 ): PodResources {
   return {
     ...resolveResources(path, { ...resources, ephemeralStorage: undefined }, what),
-    diskBytes: resolveDiskBytes(path, resources, what),
+    ephemeralStorageBytes: resolveDiskBytes(path, resources, what),
   };
 }
 

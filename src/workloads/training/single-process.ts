@@ -1,7 +1,7 @@
 import { ITrainingFramework, TrainingRequest } from './framework';
 import { gangPlan } from './gang';
 import { TrainingJobProps } from './training-props';
-import { DoneWhen, WorkloadPlan } from '../../core/plan';
+import { SuccessPolicy, WorkloadPlan } from '../../core/plan';
 
 /** The name of the system in the plan of a job without a framework. */
 export const SINGLE_PROCESS = 'single-process';
@@ -29,7 +29,7 @@ export class SingleProcess implements ITrainingFramework {
       component: 'node',
       port: PORT,
       ranks: { strategy: 'single', roles: [{ name: 'node', replicas: 1 }], port: 'process' },
-      doneWhen: DoneWhen.ALL,
+      successPolicy: SuccessPolicy.ALL,
     });
     // The rules demand checkpoints only of groups with progress.
     return isDataProcessingStep(this.props)

@@ -1,7 +1,7 @@
 import { TrainingRequest } from './framework';
 import { TrainingJobProps } from './training-props';
 import { refuse, warn } from '../../core/guarantees/message';
-import { ComponentPlan, DoneWhen, StallPlan } from '../../core/plan';
+import { ComponentPlan, SuccessPolicy, StallPlan } from '../../core/plan';
 import { checkWholeSeconds } from '../../core/props/values';
 
 /** The time for which the nodes of an elastic job wait for each other by default. */
@@ -21,21 +21,21 @@ export function withStallAndEvictionLimits(
       : checkWholeSeconds(request.path, 'stalledAfter', stalledAfter, 'Duration.minutes(30)');
   return {
     ...component,
-    finish: {
-      doneWhen: DoneWhen.ALL,
-      ...component.finish,
+    job: {
+      successPolicy: SuccessPolicy.ALL,
+      ...component.job,
       ...(seconds !== undefined && { stall: stallPlan(request, component, seconds) }),
       ...(countEvictions && { countsEvictions: true, uncountedExitCodes: [] }),
     },
   };
 }
 
-function stallPlan(request: TrainingRequest, { ranks, alive }: ComponentPlan, seconds: number): StallPlan {
+function stallPlan(request: TrainingRequest, { ranks, livenessProbe }: ComponentPlan, seconds: number): StallPlan {
   const {
     path,
     shell,
     deadlineSeconds = Infinity,
-    farewell: { stopSeconds },
+    termination: { stopSeconds },
   } = request;
   const what = 'stalledAfter';
   if (shell === false) {
@@ -46,7 +46,8 @@ function stallPlan(request: TrainingRequest, { ranks, alive }: ComponentPlan, se
       change: 'add sh to the image and remove shell',
     });
   }
-  if (alive) refuse({ path, what, problem: 'the framework has its own liveness probe', change: 'remove stalledAfter' });
+  if (livenessProbe)
+    refuse({ path, what, problem: 'the framework has its own liveness probe', change: 'remove stalledAfter' });
   if (seconds <= stopSeconds) {
     refuse({
       path,

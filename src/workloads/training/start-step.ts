@@ -69,7 +69,7 @@ export function withStartStep(
       borrowed: [...(component.borrowed ?? []), ...rcloneFiles(path, props)],
       environment: { ...component.environment, RUN_RCLONE: RCLONE_PATH, RUN_PUBLIC_ROOTS: PUBLIC_ROOTS_PATH },
     }),
-    ...(records.length > 0 && { configs: [...(component.configs ?? []), KUBERNETES_CA] }),
+    ...(records.length > 0 && { configMaps: [...(component.configMaps ?? []), KUBERNETES_CA] }),
     initStep: {
       image: resolveScriptImage(path, props),
       script: scripts.join(''),

@@ -1,9 +1,9 @@
 import {
   ClaimPlan,
-  IdentityPlan,
+  CloudIdentity,
   ObjectStoreRequest,
   SecretMountPlan,
-  SecretVariablePlan,
+  SecretVariable,
   SharedVolumePlan,
   SitePlan,
 } from '../../core/plan';
@@ -16,11 +16,11 @@ import { kmsVariables, sdkVariables, storeUrl } from '../../core/store/variables
 /** The fields that give the pods of a job access to its stores. */
 interface StoreAccessFields {
   readonly environment: Record<string, string>;
-  readonly secretVariables: SecretVariablePlan[];
+  readonly secretVariables: SecretVariable[];
   readonly secrets: SecretMountPlan[];
   readonly shared: SharedVolumePlan[];
   readonly claims: ClaimPlan[];
-  readonly identity?: IdentityPlan;
+  readonly identity?: CloudIdentity;
   readonly stores: ObjectStoreRequest[];
 }
 

@@ -147,7 +147,7 @@ export class TrainingJob extends Construct implements IPodSelector, INetworkPoli
    * @throws if this job has no `output`
    */
   public outputAs(name: string): DataSet {
-    const scheduled = this.asEarlierJob.plan.components.some(({ finish }) => finish?.schedule !== undefined);
+    const scheduled = this.asEarlierJob.plan.components.some(({ job }) => job?.schedule !== undefined);
     return outputAsData(this, scheduled, name, this.folders.output);
   }
 

@@ -9,7 +9,7 @@ import { Sweep } from './sweep';
 import type { TrainingJob } from './training-job';
 import { Risk } from '../../core/guarantees/risk';
 import { Metrics } from '../../core/metrics/metrics';
-import { PodPlan } from '../../core/plan';
+import { PodOptions } from '../../core/plan';
 import { Platform } from '../../core/platform/platform';
 import { DecisionOptions } from '../../core/props/decision';
 import { IStore } from '../../core/store';
@@ -274,7 +274,7 @@ export interface TrainingJobProps {
    * Labels, node selectors, tolerations, sidecars and other additions to all pods of the job.
    * @default - the `pods` of the platform, with which these are merged
    */
-  readonly pods?: PodPlan;
+  readonly pods?: PodOptions;
   /**
    * The platform: its nodes, storage classes and Kubernetes version.
    * @default - the platform that is applied to an enclosing construct, otherwise Kubernetes 1.27

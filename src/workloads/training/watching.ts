@@ -14,7 +14,7 @@ import { AlertPlan, AlertSeverity, Audience, PanelKind, PanelPlan, WorkloadPlan 
  */
 
 const RUNBOOKS = manualPageUrl('training/progress.md');
-const PORT = { name: 'metrics', number: 9404, audience: Audience.MONITORING };
+const PORT = { name: 'metrics', containerPort: 9404, audience: Audience.MONITORING };
 const MINUTE = 60;
 /** Longer than a trainer usually needs to load its data, compile its model, or evaluate. */
 const HALF_AN_HOUR = 30 * MINUTE;
@@ -62,7 +62,7 @@ export function withTrainingMetrics(path: string, plan: WorkloadPlan, declared: 
       {
         ...component,
         ports: [...component.ports, PORT],
-        environment: { ...component.environment, METRICS_PORT: String(PORT.number) },
+        environment: { ...component.environment, METRICS_PORT: String(PORT.containerPort) },
       },
       ...others,
     ],
@@ -101,22 +101,22 @@ function jobQueries({ name, namespaceName, components: [component] }: WorkloadPl
     gauge: (gauge) => `training_${gauge}{${labels()}}`,
     podCount: (phase) => `sum(${inPhase(phase)})`,
     gpuUtilization:
-      component.resources.devices?.[NVIDIA_GPU_RESOURCE] === undefined ? undefined : `min by (pod) (${gpus})`,
+      component.resources.extendedResources?.[NVIDIA_GPU_RESOURCE] === undefined ? undefined : `min by (pod) (${gpus})`,
     aggregation: component.sweep ? 'max by (pod) ' : 'max',
   };
 }
 
 function alerts(plan: WorkloadPlan, { gauge, podCount, inPhase, gpuUtilization, aggregation }: JobQueries): Alert[] {
   const {
-    components: [{ sweep, replicas, ranks, farewell }],
+    components: [{ sweep, replicas, ranks, termination }],
     groups: [group],
   } = plan;
   const checkpointSeconds = group?.progress?.everySeconds;
-  const minPods = sweep ? 1 : (ranks?.elastic?.fewest ?? replicas);
+  const minPods = sweep ? 1 : (ranks?.elastic?.minReplicas ?? replicas);
   // The second part ends the alert with the pod. The range is longer than two scrapes.
   const unchanged = (name: string) => `${aggregation}(changes(${gauge(name)}[150s]) and ${gauge(name)}) == 0`;
   const podSuffix = sweep ? ' in {{ $labels.pod }}' : '';
-  const staleSeconds = Math.max(10 * MINUTE, 2 * (checkpointSeconds ?? 0) + (farewell?.stopSeconds ?? 0));
+  const staleSeconds = Math.max(10 * MINUTE, 2 * (checkpointSeconds ?? 0) + (termination?.stopSeconds ?? 0));
   return [
     {
       name: 'TrainingStalled',
@@ -181,14 +181,19 @@ function alerts(plan: WorkloadPlan, { gauge, podCount, inPhase, gpuUtilization, 
   ];
 }
 
-function failureAlerts({ name, namespaceName, components: [{ name: component, finish }] }: WorkloadPlan): Alert[] {
+function failureAlerts({ name, namespaceName, components: [{ name: component, job: finish }] }: WorkloadPlan): Alert[] {
   const job = `${name}-${component}`,
     common = { rule: Rule.AVAILABILITY_PAUSE.id, forSeconds: 5 * MINUTE };
   const failed = { ...common, name: 'TrainingFailed', summary: 'the Job {{ $labels.job_name }} has failed' };
   if (!finish?.schedule) {
     return [{ ...failed, expression: failedJobsCondition(namespaceName, `${name}-(${component}(-0)?|wait)`) }];
   }
-  const { expression, seconds } = missedScheduleCondition(namespaceName, job, finish.schedule, finish.deadlineSeconds);
+  const { expression, seconds } = missedScheduleCondition(
+    namespaceName,
+    job,
+    finish.schedule,
+    finish.activeDeadlineSeconds,
+  );
   return [
     { ...failed, expression: failedCronJobCondition(namespaceName, job) },
     { ...common, name: 'TrainingScheduleMissed', expression, summary: `no start has succeeded in ${seconds} s` },

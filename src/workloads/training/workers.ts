@@ -6,12 +6,12 @@ const GPUS = [NVIDIA_GPU_RESOURCE, 'amd.com/gpu'];
 const ACCELERATORS = [...GPUS, 'google.com/tpu', 'aws.amazon.com/neuron'];
 
 /** Returns the number of accelerators of one worker. */
-export function acceleratorsPerWorker({ resources: { devices = {} } }: ComponentPlan): number {
-  return ACCELERATORS.reduce((sum, resource) => sum + Number(devices[resource] ?? 0), 0);
+export function acceleratorsPerWorker({ resources: { extendedResources = {} } }: ComponentPlan): number {
+  return ACCELERATORS.reduce((sum, resource) => sum + Number(extendedResources[resource] ?? 0), 0);
 }
 
-export function hasGpus({ resources: { devices = {} } }: ComponentPlan): boolean {
-  return GPUS.some((resource) => resource in devices);
+export function hasGpus({ resources: { extendedResources = {} } }: ComponentPlan): boolean {
+  return GPUS.some((resource) => resource in extendedResources);
 }
 
 /**

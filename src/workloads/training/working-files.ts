@@ -30,7 +30,7 @@ export function withWorkingFiles(
   const pinned = props.schedule === undefined && props.after === undefined;
   // Without a script after the trainer, nothing could store what it writes there.
   const workingFiles = { files, image, pinned, ...(!canRunScripts(props) && { readOnly: true }) };
-  return { ...component, workingDirectory: WORKING_DIRECTORY, workingFiles };
+  return { ...component, workingDir: WORKING_DIRECTORY, workingFiles };
 }
 
 /** Refuses a command that starts a script in the working directory that is not one of the files. */

@@ -4,7 +4,7 @@ import { systemOf } from './manifests';
 import { KubeObject } from '../../../conformance/harness/kubernetes/api';
 import { CLAIMS } from '../../../conformance/proof/claims';
 import { readProof } from '../../../conformance/proof/proof';
-import { softPlacement, withoutGate } from '../../../conformance/systems/kafka/broken';
+import { softPlacement, withoutReadinessProbe } from '../../../conformance/systems/kafka/broken';
 import { EventName } from '../../../src/cli/model/report';
 import { readManifests } from '../../../src/core/manifests/read/manifests';
 import { Verdict } from '../../../src/support/model/verdict';
@@ -38,7 +38,7 @@ const ROWS: Row[] = [
   ['kafka/roll', 'rolling-restart', 'serves', 'kafka'],
   ['kafka-upkeep/lose-disk-broker', 'volume-loss', 'serves', 'kafka'],
   ['kafka-upkeep/lose-disk-controller', 'volume-loss', 'serves', 'kafka'],
-  ['kafka-controls/no-gate', 'rolling-restart', 'pauses', 'kafka', withoutGate],
+  ['kafka-controls/no-gate', 'rolling-restart', 'pauses', 'kafka', withoutReadinessProbe],
   ['kafka-controls/soft-placement', 'zone-loss', 'stops-until-repaired', 'kafka', softPlacement],
   ['kafka-controls/one-copy', 'volume-loss', 'loses-data', 'kafka', replaced('orders 12 3', 'orders 12 1')],
 

@@ -1,5 +1,5 @@
 import { Ledger } from '../../../conformance/harness/ledger';
-import { Broken } from '../../../conformance/harness/promises/broken';
+import { Broken } from '../../../conformance/harness/guarantees/broken';
 
 function ledger(...lines: string[]): Ledger {
   const made = new Ledger();

@@ -40,7 +40,7 @@ test.each([
   ['reader', 'src/core/manifests/read/yaml.ts'],
   ['cloudnative-pg-cost', 'src/cli/cost/cli.ts'],
   ['kafka', 'conformance/systems/kafka/experiments/crashes.ts'],
-  ['kafka', 'conformance/harness/promises/broken.ts'],
+  ['kafka', 'conformance/harness/guarantees/broken.ts'],
   ['kafka', 'conformance/harness/cluster/node.ts'],
   ['kafka-hangs', 'conformance/gray-failures/faults.ts'],
   ['kafka-grants', 'conformance/systems/kafka/grants/Access.java'],

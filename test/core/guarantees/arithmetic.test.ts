@@ -62,7 +62,7 @@ test('with any number of voters in two zones, the loss of a zone may break the m
     fc.property(fc.integer({ min: 2, max: 99 }), (n) => {
       expect(evenShare(n, 2)).toBeGreaterThan(toleratedFailures(n));
       const p = plan({
-        promise: ZONE,
+        guarantees: ZONE,
         site: { zones: ['a', 'b'] },
         components: [member({ replicas: n, placement: capped(evenShare(n, 2)) })],
         groups: [voters(n)],
@@ -82,7 +82,7 @@ test('quorum/majority gives the same result as a simulation of every placement a
       (n, z, cap) => {
         fc.pre(cap * z >= n);
         const p = plan({
-          promise: ZONE,
+          guarantees: ZONE,
           site: { zones: ZONES.slice(0, z) },
           components: [member({ replicas: n, placement: capped(cap) })],
           groups: [voters(n)],
@@ -107,7 +107,7 @@ test('maxCopiesLost() is never less than the worst result of a simulation of eve
         fc.pre(cap * z >= n && pieces <= n);
         const group = copies({ copies: pieces, spreadOver: spread ? Domain.ZONE : undefined });
         const p = plan({
-          promise: ZONE,
+          guarantees: ZONE,
           site: { zones: ZONES.slice(0, z) },
           components: [member({ replicas: n, placement: capped(cap) })],
           groups: [group],
@@ -145,13 +145,13 @@ test('if a plan satisfies the rules, no lost zone and no drain stops the service
       ({ n, z, cap, pieces, servesWith, acknowledgedBy, drained, spread }) => {
         fc.pre(cap * z >= n && pieces <= n && drained < pieces);
         const p = plan({
-          promise: ZONE,
+          guarantees: ZONE,
           site: { zones: ZONES.slice(0, z) },
           components: [member({ replicas: n, placement: capped(cap) })],
           groups: [
             copies({ copies: pieces, servesWith, acknowledgedBy, spreadOver: spread ? Domain.ZONE : undefined }),
           ],
-          rest: { budgets: [{ components: ['node'], maxUnavailable: drained }] },
+          rest: { pdbs: [{ components: ['node'], maxUnavailable: drained }] },
         });
         if (verifyPlan(p, 'x').errors.some((line) => !line.includes('placement/equal-zones'))) {
           return;
@@ -185,7 +185,7 @@ test('quorum/majority adds up the placement limits of all components of a quorum
           member({ name: `part${i}`, replicas: n, placement: capped(cap) }),
         );
         const p = plan({
-          promise: ZONE,
+          guarantees: ZONE,
           site: { zones: ZONES.slice(0, z) },
           components,
           groups: [voters(total, { components: components.map((c) => c.name) })],
@@ -202,13 +202,13 @@ test('quorum/majority adds up the placement limits of all components of a quorum
   );
 });
 
-test('disruption/budget considers the worst set of evictions that the budgets of a group allow', () => {
+test('disruption/budget considers the worst set of evictions that the PDBs of a group allow', () => {
   fc.assert(
     fc.property(
       fc.array(
         fc.record({
           n: fc.integer({ min: 1, max: 3 }),
-          budget: fc.integer({ min: 0, max: 2 }),
+          pdb: fc.integer({ min: 0, max: 2 }),
           allows: fc.integer({ min: 1, max: 3 }),
         }),
         { minLength: 1, maxLength: 3 },
@@ -217,21 +217,21 @@ test('disruption/budget considers the worst set of evictions that the budgets of
         const total = parts.reduce((sum, { n }) => sum + n, 0);
         fc.pre(total > 1);
         const components = parts.map(({ n }, i) => member({ name: `part${i}`, replicas: n }));
-        // Parts with the same budget number share one budget.
-        const budgets = [...new Set(parts.map(({ budget }) => budget))].map((number) => ({
-          components: components.filter((_, i) => parts[i].budget === number).map((c) => c.name),
-          maxUnavailable: parts.find(({ budget }) => budget === number)!.allows,
+        // Parts with the same PDB number share one PDB.
+        const pdbs = [...new Set(parts.map(({ pdb }) => pdb))].map((number) => ({
+          components: components.filter((_, i) => parts[i].pdb === number).map((c) => c.name),
+          maxUnavailable: parts.find(({ pdb }) => pdb === number)!.allows,
         }));
         const p = plan({
           components,
           groups: [voters(total, { components: components.map((c) => c.name) })],
-          rest: { budgets },
+          rest: { pdbs },
         });
         const pods = components.flatMap((c) => Array.from({ length: c.replicas }, () => c.name));
         let worst = 0;
         for (let set = 0; set < 2 ** pods.length; set++) {
           const gone = pods.filter((_, i) => Math.floor(set / 2 ** i) % 2 === 1);
-          const allowed = budgets.every(
+          const allowed = pdbs.every(
             (b) => gone.filter((name) => b.components.includes(name)).length <= b.maxUnavailable,
           );
           if (allowed) {

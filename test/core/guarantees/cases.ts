@@ -2,7 +2,7 @@ import { capped, copies, member, NOTHING_MUCH, plan, stateless, voters, ZONE } f
 import {
   Audience,
   ClaimAccess,
-  ComponentLife,
+  ComponentKind,
   Credentials,
   Delivery,
   Domain,
@@ -15,7 +15,7 @@ import {
   ProgressPlan,
   SitePlan,
   Takeover,
-  UpdateOrder,
+  UpdateStrategy,
   WorkloadPlan,
 } from '../../../src/core/plan';
 
@@ -29,7 +29,7 @@ interface Case {
   readonly says?: string[];
 }
 
-const soft = [{ over: Domain.HOST, atMost: 1, hard: false }];
+const soft = [{ domain: Domain.HOST, maxPods: 1, required: false }];
 const anyWillDo = copies({
   copies: 1,
   servesWith: 1,
@@ -72,11 +72,14 @@ const AT_REST = { servesDuringMaintenance: false };
 /** Returns a plan of work that makes a last checkpoint before it stops. */
 const learning = (change: { site?: Partial<SitePlan>; interruptible?: boolean } = {}) =>
   plan({
-    promise: AT_REST,
+    guarantees: AT_REST,
     components: [
-      member({ interruptible: change.interruptible, farewell: { waitSeconds: 0, stopSeconds: 40, graceSeconds: 70 } }),
+      member({
+        interruptible: change.interruptible,
+        termination: { preStopSeconds: 0, stopSeconds: 40, gracePeriodSeconds: 70 },
+      }),
     ],
-    groups: [gang({ startedTogetherBy: 'kueue' })],
+    groups: [gang({ gangScheduler: 'kueue' })],
     site: change.site,
   });
 const spot = (noticeSeconds?: number) => learning({ interruptible: true, site: { interruptible: { noticeSeconds } } });
@@ -90,15 +93,15 @@ const alerts: FlowPlan = {
 };
 /** Returns a plan of a processor with a delivery guarantee. */
 const processor = (flows: FlowPlan[], group = resuming(), delivery = Delivery.EXACTLY_ONCE) =>
-  plan({ promise: { ...AT_REST, delivery }, groups: [group], rest: { flows } });
+  plan({ guarantees: { ...AT_REST, delivery }, groups: [group], rest: { flows } });
 /** Returns a plan in which all pods of a component mount the same claim. */
 const sharing = (access: ClaimAccess, readOnly: boolean, replicas = 3) =>
   plan({
-    promise: { survives: Failure.NONE, servesDuringMaintenance: false },
+    guarantees: { survives: Failure.NONE, servesDuringMaintenance: false },
     components: [
       member({
         replicas,
-        shared: [{ name: 'checkpoints', claim: 'store-checkpoints', path: '/checkpoints', readOnly }],
+        shared: [{ name: 'checkpoints', claimName: 'store-checkpoints', path: '/checkpoints', readOnly }],
       }),
     ],
     groups: [],
@@ -107,9 +110,9 @@ const sharing = (access: ClaimAccess, readOnly: boolean, replicas = 3) =>
 /** Returns a plan with a claim that has a storage class, on a platform with known storage classes. */
 const classed = (storageClass?: string, access = ClaimAccess.MANY_NODES, platforms?: string) =>
   plan({
-    promise: { survives: Failure.NONE, servesDuringMaintenance: false },
+    guarantees: { survives: Failure.NONE, servesDuringMaintenance: false },
     components: [
-      member({ replicas: 1, shared: [{ name: 'checkpoints', claim: 'store-checkpoints', path: '/checkpoints' }] }),
+      member({ replicas: 1, shared: [{ name: 'checkpoints', claimName: 'store-checkpoints', path: '/checkpoints' }] }),
     ],
     groups: [],
     site: { platform: 'any', storageClass: platforms, storage: { oneNode: ['disks'], manyNodes: "'files'" } },
@@ -149,7 +152,7 @@ export const CASES: Record<string, Case[]> = {
     { when: 'there is no guarantee for disasters', plan: plan() },
     {
       when: 'a recovery point is guaranteed',
-      plan: plan({ promise: { recoveryPointSeconds: 300 } }),
+      plan: plan({ guarantees: { recoveryPointSeconds: 300 } }),
       says: [
         'recoveryPoint (RPO) is 300 s, but that needs a backup or a mirror, which this workload does not have',
         'Remove guarantees.recoveryPoint',
@@ -157,11 +160,11 @@ export const CASES: Record<string, Case[]> = {
     },
     {
       when: 'checkpoints are made as often as the recovery point needs',
-      plan: plan({ promise: { ...AT_REST, recoveryPointSeconds: 60 }, groups: [resuming()] }),
+      plan: plan({ guarantees: { ...AT_REST, recoveryPointSeconds: 60 }, groups: [resuming()] }),
     },
     {
       when: 'checkpoints are made less often',
-      plan: plan({ promise: { ...AT_REST, recoveryPointSeconds: 30 }, groups: [resuming()] }),
+      plan: plan({ guarantees: { ...AT_REST, recoveryPointSeconds: 30 }, groups: [resuming()] }),
       says: [
         'recoveryPoint (RPO) is 30 s, but checkpoints are made every 60 s',
         'Save checkpoints outside of the pods every 30 s (progress in the plan), or raise the guarantee to recoveryPoint: Duration.seconds(60), or remove guarantees.recoveryPoint',
@@ -170,7 +173,7 @@ export const CASES: Record<string, Case[]> = {
     {
       when: 'a recovery point is guaranteed, but checkpoints are stored in the pods',
       plan: plan({
-        promise: { ...AT_REST, recoveryPointSeconds: 60 },
+        guarantees: { ...AT_REST, recoveryPointSeconds: 60 },
         groups: [resuming({ progress: { keptOutside: false, everySeconds: 60 } })],
       }),
       says: [
@@ -180,7 +183,7 @@ export const CASES: Record<string, Case[]> = {
     },
     {
       when: 'a recovery time is guaranteed',
-      plan: plan({ promise: { recoveryTimeSeconds: 60 } }),
+      plan: plan({ guarantees: { recoveryTimeSeconds: 60 } }),
       says: ['recoveryTime (RTO) is 60 s'],
     },
   ],
@@ -277,11 +280,11 @@ export const CASES: Record<string, Case[]> = {
     },
   ],
   'checkpoint/durable': [
-    { when: 'checkpoints in an object store', plan: plan({ promise: AT_REST, groups: [resuming()] }) },
-    { when: 'work without state', plan: plan({ promise: AT_REST, groups: [pausing] }) },
+    { when: 'checkpoints in an object store', plan: plan({ guarantees: AT_REST, groups: [resuming()] }) },
+    { when: 'work without state', plan: plan({ guarantees: AT_REST, groups: [pausing] }) },
     {
       when: 'no checkpoints',
-      plan: plan({ promise: AT_REST, groups: [resuming({ progress: { keptOutside: false } })] }),
+      plan: plan({ guarantees: AT_REST, groups: [resuming({ progress: { keptOutside: false } })] }),
       says: [
         'the pods make no checkpoints, so the loss of one pod discards all work',
         'Save checkpoints outside of the pods every 60 s (progress in the plan)',
@@ -289,7 +292,7 @@ export const CASES: Record<string, Case[]> = {
     },
     {
       when: 'checkpoints on the disks of the pods',
-      plan: plan({ promise: AT_REST, groups: [resuming({ progress: { keptOutside: false, everySeconds: 60 } })] }),
+      plan: plan({ guarantees: AT_REST, groups: [resuming({ progress: { keptOutside: false, everySeconds: 60 } })] }),
       says: [
         'the pods make a checkpoint every 60 s, but store it locally, so it is lost with them',
         'Save checkpoints outside of the pods every 60 s (progress in the plan)',
@@ -299,16 +302,16 @@ export const CASES: Record<string, Case[]> = {
   'checkpoint/interruptible': [
     {
       when: 'spot nodes, and checkpoints',
-      plan: plan({ promise: AT_REST, components: [member({ interruptible: true })], groups: [resuming()] }),
+      plan: plan({ guarantees: AT_REST, components: [member({ interruptible: true })], groups: [resuming()] }),
     },
     {
       when: 'spot nodes, and work without state',
-      plan: plan({ promise: AT_REST, components: [member({ interruptible: true })], groups: [pausing] }),
+      plan: plan({ guarantees: AT_REST, components: [member({ interruptible: true })], groups: [pausing] }),
     },
     {
       when: 'spot nodes, and no checkpoints',
       plan: plan({
-        promise: AT_REST,
+        guarantees: AT_REST,
         components: [member({ interruptible: true })],
         groups: [resuming({ progress: { keptOutside: false } })],
       }),
@@ -339,20 +342,20 @@ export const CASES: Record<string, Case[]> = {
   'gang/all-or-nothing': [
     {
       when: 'a queue starts all members together',
-      plan: plan({ promise: AT_REST, groups: [gang({ startedTogetherBy: 'kueue' })] }),
+      plan: plan({ guarantees: AT_REST, groups: [gang({ gangScheduler: 'kueue' })] }),
     },
     {
       when: 'a gang has a single member',
       plan: plan({
-        promise: { ...NOTHING_MUCH },
+        guarantees: { ...NOTHING_MUCH },
         components: [member({ replicas: 1 })],
         groups: [gang({ copies: 1, servesWith: 1 })],
       }),
     },
-    { when: 'the workers are interchangeable', plan: plan({ promise: AT_REST, groups: [gang({ servesWith: 1 })] }) },
+    { when: 'the workers are interchangeable', plan: plan({ guarantees: AT_REST, groups: [gang({ servesWith: 1 })] }) },
     {
       when: 'the members are not started together',
-      plan: plan({ promise: AT_REST, groups: [gang()] }),
+      plan: plan({ guarantees: AT_REST, groups: [gang()] }),
       says: [
         'the 3 pods can only work together, but no queue or scheduler starts all of them or none',
         'Start them with a queue or a gang scheduler, and name it in startedTogetherBy',
@@ -361,7 +364,7 @@ export const CASES: Record<string, Case[]> = {
   ],
   'availability/single-point': [
     { when: 'three members can take over from each other', plan: plan() },
-    { when: 'a single pod has no guarantees', plan: plan({ ...onePod, promise: NOTHING_MUCH }) },
+    { when: 'a single pod has no guarantees', plan: plan({ ...onePod, guarantees: NOTHING_MUCH }) },
     {
       when: 'a single stateless worker only pauses',
       plan: plan({ components: [member({ replicas: 1 })], groups: [pausing] }),
@@ -392,7 +395,7 @@ export const CASES: Record<string, Case[]> = {
     },
     {
       when: 'every copy is needed during maintenance',
-      plan: plan({ promise: { survives: Failure.NONE }, groups: [copies({ copies: 2 })] }),
+      plan: plan({ guarantees: { survives: Failure.NONE }, groups: [copies({ copies: 2 })] }),
       says: [
         'the pods keep 2 copies of the data and need 2 to serve, so none of them can restart',
         'Keep 3 copies, or set servesDuringMaintenance: false',
@@ -403,7 +406,7 @@ export const CASES: Record<string, Case[]> = {
     { when: 'work continues while one pod restarts', plan: plan() },
     {
       when: 'work pauses, and maintenance may interrupt clients',
-      plan: plan({ promise: { servesDuringMaintenance: false }, groups: [pausing] }),
+      plan: plan({ guarantees: { servesDuringMaintenance: false }, groups: [pausing] }),
     },
     {
       when: 'work pauses, and maintenance must not interrupt clients',
@@ -421,14 +424,14 @@ export const CASES: Record<string, Case[]> = {
     {
       when: 'a zone takes one of three copies that are spread over zones',
       plan: plan({
-        promise: ZONE,
+        guarantees: ZONE,
         components: [member({ replicas: 6, placement: capped(2) })],
         groups: [copies({ spreadOver: Domain.ZONE })],
       }),
     },
     {
       when: 'all copies are needed and no failure must be survived',
-      plan: plan({ promise: NOTHING_MUCH, groups: [copies({ copies: 2 })] }),
+      plan: plan({ guarantees: NOTHING_MUCH, groups: [copies({ copies: 2 })] }),
     },
     {
       when: 'a node takes one of two copies that are both needed',
@@ -437,7 +440,7 @@ export const CASES: Record<string, Case[]> = {
     },
     {
       when: 'copies are not spread over zones',
-      plan: plan({ promise: ZONE, components: [member({ replicas: 6, placement: capped(2) })] }),
+      plan: plan({ guarantees: ZONE, components: [member({ replicas: 6, placement: capped(2) })] }),
       says: [
         'the loss of a zone may leave 1 of 3 copies of the data, but the pods need 2 to serve',
         'Configure the system to spread the copies over zones, or lower the guarantee to survives: Failure.NODE',
@@ -446,7 +449,7 @@ export const CASES: Record<string, Case[]> = {
     {
       when: 'three copies are in two zones',
       plan: plan({
-        promise: ZONE,
+        guarantees: ZONE,
         site: zones(2),
         components: [member({ replicas: 4, placement: capped(2) })],
         groups: [copies({ spreadOver: Domain.ZONE })],
@@ -459,7 +462,7 @@ export const CASES: Record<string, Case[]> = {
     {
       when: 'one of three zones may have three of five copies',
       plan: plan({
-        promise: ZONE,
+        guarantees: ZONE,
         components: [member({ replicas: 9, placement: capped(3) })],
         groups: [copies({ copies: 5, servesWith: 3, acknowledgedBy: 3, spreadOver: Domain.ZONE })],
       }),
@@ -475,7 +478,7 @@ export const CASES: Record<string, Case[]> = {
     { when: 'two copies acknowledge and a node takes one', plan: plan() },
     {
       when: 'writes may be lost',
-      plan: plan({ promise: { keepsAcknowledgedWrites: false }, groups: [copies({ acknowledgedBy: 1 })] }),
+      plan: plan({ guarantees: { keepsAcknowledgedWrites: false }, groups: [copies({ acknowledgedBy: 1 })] }),
     },
     { when: 'the group holds no state', plan: plan({ groups: [copies({ acknowledgedBy: 1, holdsState: false })] }) },
     {
@@ -499,7 +502,11 @@ export const CASES: Record<string, Case[]> = {
     { when: 'a node takes one of three voters', plan: plan({ groups: [voters(3)] }) },
     {
       when: 'a zone takes two of five voters',
-      plan: plan({ promise: ZONE, components: [member({ replicas: 5, placement: capped(2) })], groups: [voters(5)] }),
+      plan: plan({
+        guarantees: ZONE,
+        components: [member({ replicas: 5, placement: capped(2) })],
+        groups: [voters(5)],
+      }),
     },
     {
       when: 'one of three voters decides',
@@ -520,7 +527,7 @@ export const CASES: Record<string, Case[]> = {
     {
       when: 'three voters are in two zones',
       plan: plan({
-        promise: ZONE,
+        guarantees: ZONE,
         site: zones(2),
         components: [member({ placement: capped(2) })],
         groups: [voters(3)],
@@ -532,7 +539,11 @@ export const CASES: Record<string, Case[]> = {
     },
     {
       when: 'one of three zones has two of four voters',
-      plan: plan({ promise: ZONE, components: [member({ replicas: 4, placement: capped(2) })], groups: [voters(4)] }),
+      plan: plan({
+        guarantees: ZONE,
+        components: [member({ replicas: 4, placement: capped(2) })],
+        groups: [voters(4)],
+      }),
       says: [
         'the loss of a zone may leave 2 of 4 voting pods, but a majority needs 3',
         'Run 5 node pods, and use 5 voters, or lower the guarantee to survives: Failure.NODE',
@@ -540,16 +551,16 @@ export const CASES: Record<string, Case[]> = {
     },
     {
       when: 'a zone may hold two of three voters',
-      plan: plan({ promise: ZONE, components: [member({ placement: capped(2) })], groups: [voters(3)] }),
+      plan: plan({ guarantees: ZONE, components: [member({ placement: capped(2) })], groups: [voters(3)] }),
       says: [
         'the loss of a zone may leave 1 of 3 voting pods, but a majority needs 2',
-        'Place node with { over: Domain.ZONE, atMost: 1, hard: true }, or lower the guarantee to survives: Failure.NODE',
+        'Place node with { domain: Domain.ZONE, maxPods: 1, required: true }, or lower the guarantee to survives: Failure.NODE',
       ],
     },
     {
       when: 'voters of two components may be in the same zone',
       plan: plan({
-        promise: ZONE,
+        guarantees: ZONE,
         components: split.map((c) => ({ ...c, placement: capped(1) })),
         groups: [voters(3, { components: ['left', 'right'] })],
       }),
@@ -560,7 +571,11 @@ export const CASES: Record<string, Case[]> = {
     },
     {
       when: 'the voters of each piece are not spread over zones',
-      plan: plan({ promise: ZONE, components: [member({ replicas: 9, placement: capped(3) })], groups: [voters(3)] }),
+      plan: plan({
+        guarantees: ZONE,
+        components: [member({ replicas: 9, placement: capped(3) })],
+        groups: [voters(3)],
+      }),
       says: [
         'the loss of a zone may leave 0 of 3 voting pods, but a majority needs 2',
         'Configure the system to spread the copies over zones, or lower the guarantee to survives: Failure.NODE',
@@ -571,7 +586,7 @@ export const CASES: Record<string, Case[]> = {
     { when: 'there are three voters', plan: plan({ groups: [voters(3)] }) },
     {
       when: 'there are two voters and no guarantees',
-      plan: plan({ promise: NOTHING_MUCH, components: [member({ replicas: 2 })], groups: [voters(2)] }),
+      plan: plan({ guarantees: NOTHING_MUCH, components: [member({ replicas: 2 })], groups: [voters(2)] }),
     },
     {
       when: 'there are four voters',
@@ -597,7 +612,7 @@ export const CASES: Record<string, Case[]> = {
     },
     {
       when: 'voters hold data and no failure must be survived',
-      plan: plan({ promise: { survives: Failure.NONE }, groups: [voters(3), copies()] }),
+      plan: plan({ guarantees: { survives: Failure.NONE }, groups: [voters(3), copies()] }),
     },
     {
       when: 'voters hold data of a group that does not vote',
@@ -612,7 +627,7 @@ export const CASES: Record<string, Case[]> = {
     { when: 'one member may run on a node', plan: plan() },
     {
       when: 'no failure must be survived',
-      plan: plan({ promise: NOTHING_MUCH, components: [member({ placement: [] })] }),
+      plan: plan({ guarantees: NOTHING_MUCH, components: [member({ placement: [] })] }),
     },
     {
       when: 'workers that only pause run anywhere',
@@ -623,7 +638,7 @@ export const CASES: Record<string, Case[]> = {
       plan: plan({ components: [member({ placement: soft })] }),
       says: [
         'the limit per node is only a preference, so all 3 node pods may run on one node and fail together',
-        'Place node with { over: Domain.HOST, atMost: 1, hard: true }',
+        'Place node with { domain: Domain.HOST, maxPods: 1, required: true }',
       ],
     },
     {
@@ -633,59 +648,59 @@ export const CASES: Record<string, Case[]> = {
     },
     {
       when: 'two members may run on a node',
-      plan: plan({ components: [member({ placement: [{ over: Domain.HOST, atMost: 2, hard: true }] })] }),
+      plan: plan({ components: [member({ placement: [{ domain: Domain.HOST, maxPods: 2, required: true }] })] }),
       says: [
         'up to 2 node pods may run on one node and fail together',
-        'Place node with { over: Domain.HOST, atMost: 1, hard: true }',
+        'Place node with { domain: Domain.HOST, maxPods: 1, required: true }',
       ],
     },
     {
       when: 'all interchangeable pods may run on one node',
       plan: plan({
-        components: [member({ placement: [{ over: Domain.HOST, atMost: 3, hard: true }] })],
+        components: [member({ placement: [{ domain: Domain.HOST, maxPods: 3, required: true }] })],
         groups: [anyWillDo],
       }),
       says: [
         'up to 3 node pods may run on one node and fail together',
-        'Place node with { over: Domain.HOST, atMost: 2, hard: true }',
+        'Place node with { domain: Domain.HOST, maxPods: 2, required: true }',
       ],
     },
     {
       when: 'all interchangeable pods may run in one zone',
-      plan: plan({ promise: ZONE, components: [member({ placement: capped(3) })], groups: [anyWillDo] }),
+      plan: plan({ guarantees: ZONE, components: [member({ placement: capped(3) })], groups: [anyWillDo] }),
       says: [
         'up to 3 node pods may run in one zone and fail together',
-        'Place node with { over: Domain.ZONE, atMost: 1, hard: true }',
+        'Place node with { domain: Domain.ZONE, maxPods: 1, required: true }',
       ],
     },
     {
       when: 'no placement limits a zone',
-      plan: plan({ promise: ZONE, groups: [copies({ spreadOver: Domain.ZONE })] }),
+      plan: plan({ guarantees: ZONE, groups: [copies({ spreadOver: Domain.ZONE })] }),
       says: [
         'there is no limit per zone, so all 3 node pods may run in one zone and fail together',
-        'Place node with { over: Domain.ZONE, atMost: 1, hard: true }',
+        'Place node with { domain: Domain.ZONE, maxPods: 1, required: true }',
       ],
     },
     {
       when: 'the limit per zone is too low for all members',
       plan: plan({
-        promise: ZONE,
+        guarantees: ZONE,
         components: [member({ replicas: 6, placement: capped(1) })],
         groups: [copies({ spreadOver: Domain.ZONE })],
       }),
       says: [
         'only 3 of the 6 node pods can be scheduled (1 in each of 3 zones)',
-        'Place node with { over: Domain.ZONE, atMost: 2, hard: true }, or lower the guarantee to survives: Failure.NODE',
+        'Place node with { domain: Domain.ZONE, maxPods: 2, required: true }, or lower the guarantee to survives: Failure.NODE',
       ],
     },
     {
       when: 'the zones are unknown',
-      plan: plan({ promise: ZONE, site: zones(0), components: [member({ placement: capped(1) })] }),
+      plan: plan({ guarantees: ZONE, site: zones(0), components: [member({ placement: capped(1) })] }),
       says: ['the zones of the platform are not declared'],
     },
     {
       when: 'there is only one zone',
-      plan: plan({ promise: ZONE, site: zones(1), components: [member({ placement: capped(3) })] }),
+      plan: plan({ guarantees: ZONE, site: zones(1), components: [member({ placement: capped(3) })] }),
       says: ['only one zone, a'],
     },
   ],
@@ -693,7 +708,7 @@ export const CASES: Record<string, Case[]> = {
     {
       when: 'six members are in three zones',
       plan: plan({
-        promise: ZONE,
+        guarantees: ZONE,
         components: [member({ replicas: 6, placement: capped(2) })],
         groups: [copies({ spreadOver: Domain.ZONE })],
       }),
@@ -701,7 +716,7 @@ export const CASES: Record<string, Case[]> = {
     {
       when: 'three members are in five zones',
       plan: plan({
-        promise: ZONE,
+        guarantees: ZONE,
         site: zones(5),
         components: [member({ placement: capped(1) })],
         groups: [copies({ spreadOver: Domain.ZONE })],
@@ -709,12 +724,16 @@ export const CASES: Record<string, Case[]> = {
     },
     {
       when: 'five voters are in three zones',
-      plan: plan({ promise: ZONE, components: [member({ replicas: 5, placement: capped(2) })], groups: [voters(5)] }),
+      plan: plan({
+        guarantees: ZONE,
+        components: [member({ replicas: 5, placement: capped(2) })],
+        groups: [voters(5)],
+      }),
     },
     {
       when: 'four members with copies are in three zones',
       plan: plan({
-        promise: ZONE,
+        guarantees: ZONE,
         components: [member({ replicas: 4, placement: capped(2) })],
         groups: [copies({ spreadOver: Domain.ZONE })],
       }),
@@ -731,17 +750,17 @@ export const CASES: Record<string, Case[]> = {
       plan: plan({
         components: [member({ replicas: 5 })],
         groups: [voters(5)],
-        rest: { budgets: [{ components: ['node'], maxUnavailable: 2 }] },
+        rest: { pdbs: [{ components: ['node'], maxUnavailable: 2 }] },
       }),
     },
-    { when: 'a single pod has no budget', plan: { ...onePod, budgets: [] } },
+    { when: 'a single pod has no budget', plan: { ...onePod, pdbs: [] } },
     {
       when: 'maintenance may interrupt clients, and there is no budget',
-      plan: plan({ promise: { servesDuringMaintenance: false }, rest: { budgets: [] } }),
+      plan: plan({ guarantees: { servesDuringMaintenance: false }, rest: { pdbs: [] } }),
     },
     {
       when: 'two of three may be evicted at a time',
-      plan: plan({ rest: { budgets: [{ components: ['node'], maxUnavailable: 2 }] } }),
+      plan: plan({ rest: { pdbs: [{ components: ['node'], maxUnavailable: 2 }] } }),
       says: [
         'drains may evict 2 pods at once (2 of node), which leaves 1 of 3 copies, but serving needs 2',
         'Set maxUnavailable: 1',
@@ -749,15 +768,15 @@ export const CASES: Record<string, Case[]> = {
     },
     {
       when: 'there is no disruption budget',
-      plan: plan({ rest: { budgets: [] } }),
+      plan: plan({ rest: { pdbs: [] } }),
       says: [
         'the node pods have no PodDisruptionBudget (PDB), so drains may evict all 3 pods at once',
         'Add a PDB for node with maxUnavailable: 1',
       ],
     },
     {
-      when: 'a budget allows no evictions',
-      plan: plan({ promise: NOTHING_MUCH, rest: { budgets: [{ components: ['node'], maxUnavailable: 0 }] } }),
+      when: 'a PDB allows no evictions',
+      plan: plan({ guarantees: NOTHING_MUCH, rest: { pdbs: [{ components: ['node'], maxUnavailable: 0 }] } }),
       says: [
         'the PodDisruptionBudget (PDB) of the node pods allows 0 evictions, so node drains never complete',
         'Set maxUnavailable: 1',
@@ -767,7 +786,7 @@ export const CASES: Record<string, Case[]> = {
       when: 'a component is in two budgets',
       plan: plan({
         rest: {
-          budgets: [
+          pdbs: [
             { components: ['node'], maxUnavailable: 1 },
             { components: ['node'], maxUnavailable: 1 },
           ],
@@ -776,11 +795,11 @@ export const CASES: Record<string, Case[]> = {
       says: ["the node pods are in 2 PodDisruptionBudgets (PDBs), so they can't be evicted", 'Accept the risk'],
     },
     {
-      when: 'two budgets each allow the eviction of one voter of the same quorum',
+      when: 'two PDBs each allow the eviction of one voter of the same quorum',
       plan: plan({
         components: split,
         groups: [voters(3, { components: ['left', 'right'] })],
-        rest: { budgets: split.map((c) => ({ components: [c.name], maxUnavailable: 1 })) },
+        rest: { pdbs: split.map((c) => ({ components: [c.name], maxUnavailable: 1 })) },
       }),
       says: [
         'drains may evict 2 pods at once (1 of left + 1 of right), which leaves 1 of 3 copies, but serving needs 2',
@@ -789,7 +808,7 @@ export const CASES: Record<string, Case[]> = {
     },
     {
       when: 'all interchangeable pods may be evicted',
-      plan: plan({ groups: [anyWillDo], rest: { budgets: [{ components: ['node'], maxUnavailable: 3 }] } }),
+      plan: plan({ groups: [anyWillDo], rest: { pdbs: [{ components: ['node'], maxUnavailable: 3 }] } }),
       says: [
         'drains may evict 3 pods at once (3 of node), which leaves 0 of 3 pods, but serving needs 1',
         'Set maxUnavailable: 2',
@@ -810,46 +829,46 @@ export const CASES: Record<string, Case[]> = {
     {
       when: 'maintenance may interrupt clients',
       plan: plan({
-        promise: { servesDuringMaintenance: false },
-        components: [member({ update: { order: UpdateOrder.ALL_AT_ONCE } })],
+        guarantees: { servesDuringMaintenance: false },
+        components: [member({ update: { strategy: UpdateStrategy.RECREATE } })],
       }),
     },
     {
       when: 'a changed run-to-completion component starts a new run',
       plan: plan({
-        components: [member({ life: ComponentLife.RUN_TO_COMPLETION, update: { order: UpdateOrder.REPLACE } })],
+        components: [member({ kind: ComponentKind.JOB, update: { strategy: UpdateStrategy.REPLACE } })],
       }),
     },
     {
       when: 'all members stop at once',
-      plan: plan({ components: [member({ update: { order: UpdateOrder.ALL_AT_ONCE } })] }),
+      plan: plan({ components: [member({ update: { strategy: UpdateStrategy.RECREATE } })] }),
       says: [
-        "with UpdateOrder.ALL_AT_ONCE, the node pods don't restart one at a time",
-        'Set UpdateOrder.SERIAL, or set servesDuringMaintenance: false',
+        "with UpdateStrategy.RECREATE, the node pods don't restart one at a time",
+        'Set UpdateStrategy.ROLLING_UPDATE, or set servesDuringMaintenance: false',
       ],
     },
     {
       when: 'members with state are replaced by new ones first',
-      plan: plan({ components: [member({ update: { order: UpdateOrder.SURGE } })] }),
+      plan: plan({ components: [member({ update: { strategy: UpdateStrategy.SURGE } })] }),
       says: [
-        "with UpdateOrder.SURGE, the node pods don't restart one at a time",
-        'Set UpdateOrder.SERIAL, or set servesDuringMaintenance: false',
+        "with UpdateStrategy.SURGE, the node pods don't restart one at a time",
+        'Set UpdateStrategy.ROLLING_UPDATE, or set servesDuringMaintenance: false',
       ],
     },
     {
       when: 'there is no readiness probe',
-      plan: plan({ components: [member({ gate: undefined })] }),
+      plan: plan({ components: [member({ readinessProbe: undefined })] }),
       says: [
         'the node pods have no readiness probe, so the next pod restarts before the previous one is ready',
-        'Add one (gate in the plan of node)',
+        'Add one (readinessProbe in the plan of node)',
       ],
     },
     {
       when: 'there is no preStop hook and no grace period',
-      plan: plan({ components: [member({ farewell: undefined })] }),
+      plan: plan({ components: [member({ termination: undefined })] }),
       says: [
         'the node pods have no preStop hook and grace period, so they are killed after 30 seconds',
-        'Add both (farewell in the plan of node)',
+        'Add both (termination in the plan of node)',
       ],
     },
     {
@@ -865,7 +884,9 @@ export const CASES: Record<string, Case[]> = {
     { when: 'the grace period covers the shutdown', plan: plan() },
     {
       when: 'the grace period ends before the shutdown',
-      plan: plan({ components: [member({ farewell: { waitSeconds: 60, stopSeconds: 300, graceSeconds: 300 } })] }),
+      plan: plan({
+        components: [member({ termination: { preStopSeconds: 60, stopSeconds: 300, gracePeriodSeconds: 300 } })],
+      }),
       says: [
         'the node pods have a grace period of 300 s, but need 60 s for the preStop hook and 300 s for the shutdown',
         'Set the grace period to 360 s',
@@ -877,7 +898,7 @@ export const CASES: Record<string, Case[]> = {
     { when: 'a drain waits long enough', plan: plan({ site: { drainSeconds: 120 } }) },
     {
       when: 'maintenance may interrupt clients',
-      plan: plan({ promise: { servesDuringMaintenance: false }, site: { drainSeconds: 60 } }),
+      plan: plan({ guarantees: { servesDuringMaintenance: false }, site: { drainSeconds: 60 } }),
     },
     { when: 'a drain waits for the last checkpoint', plan: learning({ site: { drainSeconds: 70 } }) },
     {
@@ -902,11 +923,11 @@ export const CASES: Record<string, Case[]> = {
     { when: 'members have no state', plan: plan({ components: [member({ volumes: [] })], groups: [anyWillDo] }) },
     {
       when: 'writes may be lost',
-      plan: plan({ promise: { keepsAcknowledgedWrites: false }, components: [member({ volumes: [] })] }),
+      plan: plan({ guarantees: { keepsAcknowledgedWrites: false }, components: [member({ volumes: [] })] }),
     },
     {
       when: 'data is deleted with the pod',
-      plan: plan({ components: [member({ volumes: [{ name: 'data', path: '/data', durable: false }] })] }),
+      plan: plan({ components: [member({ volumes: [{ name: 'data', path: '/data', persistent: false }] })] }),
       says: [
         'the node pods have no persistent volume, so their data is lost with them',
         'Add a durable volume to node, or set keepsAcknowledgedWrites: false',
@@ -915,7 +936,9 @@ export const CASES: Record<string, Case[]> = {
     {
       when: 'volumes are deleted with the workload',
       plan: plan({
-        components: [member({ volumes: [{ name: 'data', path: '/data', bytes: MEBI, durable: true, retain: false }] })],
+        components: [
+          member({ volumes: [{ name: 'data', path: '/data', bytes: MEBI, persistent: true, retain: false }] }),
+        ],
       }),
       says: [
         "the volume 'data' of the node pods is deleted when they are removed",
@@ -926,13 +949,13 @@ export const CASES: Record<string, Case[]> = {
       when: 'stateless pods store data',
       plan: plan({ components: [stateless({ name: 'node' })] }),
       says: [
-        "the node pods store data, but stateless pods can't have persistent volumes",
-        'Use ComponentLife.MEMBER and a durable volume for node, or set keepsAcknowledgedWrites: false',
+        "the node pods store data, but Deployment pods can't have persistent volumes",
+        'Use ComponentKind.STATEFUL_SET and a durable volume for node, or set keepsAcknowledgedWrites: false',
       ],
     },
   ],
   'storage/topology': [
-    { when: 'volumes follow pods', plan: plan({ promise: ZONE }) },
+    { when: 'volumes follow pods', plan: plan({ guarantees: ZONE }) },
     { when: "zones don't matter", plan: plan({ site: { volumesFollowPods: false } }) },
     {
       when: 'volumes are created before pods are placed by zone',
@@ -1013,7 +1036,7 @@ export const CASES: Record<string, Case[]> = {
             resources: { memoryBytes: 2048 * MEBI, heapBytes: 1536 * MEBI },
             volumes: [
               ...member().volumes!,
-              { name: 'tmp', path: '/tmp', durable: false, inMemory: true, bytes: 64 * MEBI },
+              { name: 'tmp', path: '/tmp', persistent: false, inMemory: true, bytes: 64 * MEBI },
             ],
           }),
         ],
@@ -1070,15 +1093,15 @@ export const CASES: Record<string, Case[]> = {
     {
       when: 'only the pods of the workload connect in plaintext',
       plan: plan({
-        promise: NOTHING_MUCH,
-        components: [member({ ports: [{ name: 'client', number: 7000, audience: Audience.PEERS }] })],
+        guarantees: NOTHING_MUCH,
+        components: [member({ ports: [{ name: 'client', containerPort: 7000, audience: Audience.PEERS }] })],
         rest: { endpoints: [{ ...plan().endpoints[0], encrypted: false, credentials: Credentials.NONE }] },
       }),
     },
     { when: 'clients connect over TLS', plan: plan() },
     {
       when: 'clients connect in plaintext',
-      plan: plan({ promise: NOTHING_MUCH, rest: { endpoints: [{ ...plan().endpoints[0], encrypted: false }] } }),
+      plan: plan({ guarantees: NOTHING_MUCH, rest: { endpoints: [{ ...plan().endpoints[0], encrypted: false }] } }),
       says: ["connections to the endpoint 'clients' are not encrypted", 'Enable TLS'],
     },
   ],
@@ -1087,7 +1110,7 @@ export const CASES: Record<string, Case[]> = {
     {
       when: 'clients do not authenticate',
       plan: plan({
-        promise: NOTHING_MUCH,
+        guarantees: NOTHING_MUCH,
         rest: { endpoints: [{ ...plan().endpoints[0], credentials: Credentials.NONE }] },
       }),
       says: ["the endpoint 'clients' accepts clients without credentials", 'Require a certificate or a password'],

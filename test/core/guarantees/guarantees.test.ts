@@ -15,7 +15,7 @@ test('explicit guarantees are not changed', () => {
 });
 
 test('a recovery point is rounded down to whole seconds, which is the stronger guarantee', () => {
-  const promise = resolveGuarantees({ recoveryPoint: Duration.millis(1500), recoveryTime: Duration.hours(1) });
-  expect(promise.recoveryPointSeconds).toBe(1);
-  expect(promise.recoveryTimeSeconds).toBe(3600);
+  const guarantees = resolveGuarantees({ recoveryPoint: Duration.millis(1500), recoveryTime: Duration.hours(1) });
+  expect(guarantees.recoveryPointSeconds).toBe(1);
+  expect(guarantees.recoveryTimeSeconds).toBe(3600);
 });

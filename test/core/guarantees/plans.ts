@@ -1,7 +1,7 @@
 import {
-  AcceptedRiskPlan,
+  AcceptedRisk,
   Audience,
-  ComponentLife,
+  ComponentKind,
   ComponentPlan,
   Credentials,
   Domain,
@@ -9,11 +9,11 @@ import {
   Failure,
   GroupPlan,
   LossEffect,
-  PromisePlan,
-  RoleTold,
+  GuaranteeFacts,
+  MemberSelection,
   SitePlan,
   Takeover,
-  UpdateOrder,
+  UpdateStrategy,
   WorkloadPlan,
 } from '../../../src/core/plan';
 
@@ -26,17 +26,17 @@ const MEBI = 2 ** 20;
 export function member(change: Partial<ComponentPlan> = {}): ComponentPlan {
   return {
     name: 'node',
-    life: ComponentLife.MEMBER,
+    kind: ComponentKind.STATEFUL_SET,
     replicas: 3,
     image: 'example.com/system:1',
-    user: 1000,
+    runAsUser: 1000,
     resources: { memoryBytes: 4096 * MEBI, heapBytes: 1024 * MEBI, usesPageCache: true },
-    ports: [{ name: 'client', number: 7000, audience: Audience.CLIENTS }],
-    volumes: [{ name: 'data', path: '/data', bytes: 1024 * MEBI, durable: true }],
-    gate: { command: ['ready'], everySeconds: 10, timeoutSeconds: 5 },
-    farewell: { command: ['leave'], waitSeconds: 60, stopSeconds: 60, graceSeconds: 120 },
-    placement: [{ over: Domain.HOST, atMost: 1, hard: true }],
-    update: { order: UpdateOrder.SERIAL },
+    ports: [{ name: 'client', containerPort: 7000, audience: Audience.CLIENTS }],
+    volumes: [{ name: 'data', path: '/data', bytes: 1024 * MEBI, persistent: true }],
+    readinessProbe: { command: ['ready'], periodSeconds: 10, timeoutSeconds: 5 },
+    termination: { preStop: ['leave'], preStopSeconds: 60, stopSeconds: 60, gracePeriodSeconds: 120 },
+    placement: [{ domain: Domain.HOST, maxPods: 1, required: true }],
+    update: { strategy: UpdateStrategy.ROLLING_UPDATE },
     ...change,
   };
 }
@@ -45,10 +45,10 @@ export function member(change: Partial<ComponentPlan> = {}): ComponentPlan {
 export function stateless(change: Partial<ComponentPlan> = {}): ComponentPlan {
   return member({
     name: 'worker',
-    life: ComponentLife.STATELESS,
+    kind: ComponentKind.DEPLOYMENT,
     volumes: [],
-    farewell: undefined,
-    update: { order: UpdateOrder.SURGE },
+    termination: undefined,
+    update: { strategy: UpdateStrategy.SURGE },
     ...change,
   });
 }
@@ -78,11 +78,11 @@ export function voters(n: number, change: Partial<GroupPlan> = {}): GroupPlan {
 }
 
 interface Changes {
-  promise?: Partial<PromisePlan>;
+  guarantees?: Partial<GuaranteeFacts>;
   site?: Partial<SitePlan>;
   components?: ComponentPlan[];
   groups?: GroupPlan[];
-  acceptedRisks?: AcceptedRiskPlan[];
+  acceptedRisks?: AcceptedRisk[];
   rest?: Partial<WorkloadPlan>;
 }
 
@@ -97,11 +97,11 @@ export function plan(changes: Changes = {}): WorkloadPlan {
     namespaceName: 'shop',
     system: 'fixture',
     version: '1.0.0',
-    promise: {
+    guarantees: {
       survives: Failure.NODE,
       keepsAcknowledgedWrites: true,
       servesDuringMaintenance: true,
-      ...changes.promise,
+      ...changes.guarantees,
     },
     site: {
       platform: 'lab',
@@ -114,14 +114,14 @@ export function plan(changes: Changes = {}): WorkloadPlan {
     },
     components,
     groups: changes.groups ?? [copies()],
-    budgets: components.filter((c) => c.replicas > 1).map((c) => ({ components: [c.name], maxUnavailable: 1 })),
+    pdbs: components.filter((c) => c.replicas > 1).map((c) => ({ components: [c.name], maxUnavailable: 1 })),
     endpoints: [
       {
         name: 'clients',
         component: components[0].name,
         port: 'client',
         role: EndpointRole.ANY,
-        told: RoleTold.ALL,
+        selectedBy: MemberSelection.ALL,
         encrypted: true,
         credentials: Credentials.CERTIFICATE,
       },
@@ -137,8 +137,8 @@ export function plan(changes: Changes = {}): WorkloadPlan {
 /** Returns a placement with at most one member per node and `perZone` members per zone. */
 export function capped(perZone: number) {
   return [
-    { over: Domain.HOST, atMost: 1, hard: true },
-    { over: Domain.ZONE, atMost: perZone, hard: true },
+    { domain: Domain.HOST, maxPods: 1, required: true },
+    { domain: Domain.ZONE, maxPods: perZone, required: true },
   ];
 }
 
@@ -149,7 +149,7 @@ export const NOTHING_MUCH = { survives: Failure.NONE, servesDuringMaintenance: f
 /** Plans of typical systems. Each of them satisfies every rule. */
 export const SYSTEMS: Record<string, WorkloadPlan> = {
   'a log with brokers and controllers that survives a zone': plan({
-    promise: ZONE,
+    guarantees: ZONE,
     components: [
       member({ name: 'broker', replicas: 6, placement: capped(2) }),
       member({ name: 'controller', placement: capped(1) }),
@@ -160,7 +160,7 @@ export const SYSTEMS: Record<string, WorkloadPlan> = {
     ],
   }),
   'a ring in three zones': plan({
-    promise: ZONE,
+    guarantees: ZONE,
     components: [member({ replicas: 9, placement: capped(3) })],
     groups: [copies({ name: 'ring', spreadOver: Domain.ZONE })],
   }),
@@ -169,12 +169,12 @@ export const SYSTEMS: Record<string, WorkloadPlan> = {
     groups: [copies({ name: 'instances', components: ['instance'], servesWith: 1, takeover: Takeover.AGENT })],
   }),
   'a quorum in three zones': plan({
-    promise: ZONE,
+    guarantees: ZONE,
     components: [member({ replicas: 5, placement: capped(2) })],
     groups: [voters(5)],
   }),
   'a system with separate voters for each piece of data': plan({
-    promise: ZONE,
+    guarantees: ZONE,
     components: [member({ replicas: 9, placement: capped(3) })],
     groups: [voters(3, { spreadOver: Domain.ZONE })],
   }),
@@ -185,10 +185,10 @@ export const SYSTEMS: Record<string, WorkloadPlan> = {
     ],
   }),
   'a leader with standbys and workers that pause': plan({
-    promise: { servesDuringMaintenance: false },
+    guarantees: { servesDuringMaintenance: false },
     components: [
       stateless({ name: 'leader', replicas: 2 }),
-      stateless({ replicas: 4, placement: [], gate: undefined }),
+      stateless({ replicas: 4, placement: [], readinessProbe: undefined }),
     ],
     groups: [
       copies({
@@ -212,21 +212,21 @@ export const SYSTEMS: Record<string, WorkloadPlan> = {
     ],
   }),
   'a gang that restarts together': plan({
-    promise: { servesDuringMaintenance: false },
+    guarantees: { servesDuringMaintenance: false },
     components: [
       member({
         name: 'worker',
-        life: ComponentLife.RUN_TO_COMPLETION,
+        kind: ComponentKind.JOB,
         volumes: [],
         placement: [],
-        gate: undefined,
-        update: { order: UpdateOrder.REPLACE },
+        readinessProbe: undefined,
+        update: { strategy: UpdateStrategy.REPLACE },
       }),
     ],
     groups: [
       copies({
         name: 'gang',
-        startedTogetherBy: 'a queue',
+        gangScheduler: 'a queue',
         components: ['worker'],
         copies: 3,
         servesWith: 3,
@@ -238,7 +238,7 @@ export const SYSTEMS: Record<string, WorkloadPlan> = {
     ],
   }),
   'a single member for development': plan({
-    promise: NOTHING_MUCH,
+    guarantees: NOTHING_MUCH,
     components: [member({ replicas: 1, placement: [] })],
     groups: [voters(1), copies({ copies: 1, servesWith: 1, acknowledgedBy: 1 })],
   }),

@@ -13,7 +13,7 @@ test('an error contains the path, the rule, the problem, the fix and how to acce
 
 test('an accepted risk disables its rule and no other', () => {
   const broken = plan({
-    components: [member({ volumes: [], gate: undefined })],
+    components: [member({ volumes: [], readinessProbe: undefined })],
     acceptedRisks: [{ rule: 'storage/durable', reason: 'rebuilt from the log' }],
   });
   const { errors, warnings } = verifyPlan(broken, 'orders/store');
@@ -72,7 +72,7 @@ test.each([[[]], [['a']]])(
   'a cluster that must survive the loss of a zone and has the zones %j causes one error, not one per rule',
   (zones) => {
     const { errors } = verifyPlan(
-      plan({ promise: ZONE, site: { zones }, components: [member({ replicas: 3 })], groups: [copies()] }),
+      plan({ guarantees: ZONE, site: { zones }, components: [member({ replicas: 3 })], groups: [copies()] }),
       'orders/store',
     );
     expect(errors).toEqual([expect.stringContaining('placement/domains: ')]);

@@ -7,7 +7,7 @@ test('by default, there is a PodMonitor for the namespace monitoring and no dash
   expect(Metrics.jmxExporter({ image }).toRequest()).toEqual({
     image,
     jarPath: '/jmx_prometheus_javaagent.jar',
-    scrape: { way: 'pod-monitor' },
+    scrape: { discovery: 'pod-monitor' },
     collectorNamespace: 'monitoring',
     dashboard: false,
   });
@@ -34,13 +34,13 @@ test('declared options replace the defaults', () => {
   ).toEqual({
     image,
     jarPath: '/opt/agents/jmx.jar',
-    scrape: { way: 'pod-monitor', everySeconds: 15, labels: { release: 'prometheus' } },
+    scrape: { discovery: 'pod-monitor', intervalSeconds: 15, labels: { release: 'prometheus' } },
     collectorNamespace: 'watch',
     dashboard: true,
     runbooks: 'https://wiki.example.com/kafka',
   });
   expect(Metrics.jmxExporter({ image, scrape: Scrape.annotations() }).toRequest().scrape).toEqual({
-    way: 'annotations',
+    discovery: 'annotations',
   });
 });
 

@@ -4,7 +4,7 @@ import {
   Kueue,
   OperatorInstall,
   Platform,
-  PodPlan,
+  PodOptions,
   StrimziOperator,
   VendoredOperator,
 } from '../../../src';
@@ -64,7 +64,7 @@ describe.each(KINDS)('%s', (kind) => {
 });
 
 test("a construct's own values win, and the other values of the platform stay", () => {
-  const platform: PodPlan = {
+  const platform: PodOptions = {
     labels: { team: 'all', tier: 'data' },
     nodeSelector: { pool: 'general', arch: 'arm64' },
     priorityClass: 'low',
@@ -76,7 +76,7 @@ test("a construct's own values win, and the other values of the platform stay", 
       { path: '/mnt/b', secretName: 'all' },
     ],
   };
-  const pods: PodPlan = {
+  const pods: PodOptions = {
     labels: { team: 'own' },
     nodeSelector: { pool: 'fast' },
     priorityClass: 'high',

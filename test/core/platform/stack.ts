@@ -15,7 +15,7 @@ import {
   KafkaVersion,
   ObjectStore,
   Platform,
-  PodPlan,
+  PodOptions,
   PostgresCluster,
   PostgresVersion,
   PyTorch,
@@ -34,7 +34,7 @@ import {
 interface Values {
   readonly image?: string;
   readonly store?: ObjectStore;
-  readonly pods?: PodPlan;
+  readonly pods?: PodOptions;
 }
 
 const storage = DataStorage.persistent(Size.gibibytes(20));

@@ -20,7 +20,7 @@ test('a method and a struct name the prop that was meant', () => {
   expect(UntypedCall.errorOf('KafkaCluster', ['orders'], { partition: 12 }, 'addTopic')).toBe(
     'KafkaCluster.addTopic: partition: there is no such prop. Write partitions: 12',
   );
-  expect(UntypedCall.errorOf('PodPlan', [], { priority_clas: 'high' })).toContain("Write priorityClass: 'high'");
+  expect(UntypedCall.errorOf('PodOptions', [], { priority_clas: 'high' })).toContain("Write priorityClass: 'high'");
 });
 
 test("Python's own error stays if the library has none, and the call creates nothing", () => {

@@ -1,7 +1,7 @@
-import { PodPlan } from '../../../src/core/plan';
+import { PodOptions } from '../../../src/core/plan';
 import { checkPodsProp } from '../../../src/core/props/pod';
 
-test.each<[string, PodPlan, string]>([
+test.each<[string, PodOptions, string]>([
   ['a label with a space', { labels: { 'a b': 'c' } }, "x/y: pods.labels: got 'a b', expected a key"],
   ['a label with a long value', { labels: { a: 'x'.repeat(64) } }, "pods.labels['a']: got 'xxx"],
   ['a label that ends in a hyphen', { labels: { 'example.com/a': 'x-' } }, "pods.labels['example.com/a']: got 'x-'"],
@@ -20,7 +20,7 @@ test.each<[string, PodPlan, string]>([
 });
 
 test('values that Kubernetes accepts are accepted', () => {
-  const pods: PodPlan = {
+  const pods: PodOptions = {
     labels: { 'a': '', 'example.com/A_b.c': 'x-1' },
     annotations: { 'example.com/note': 'any text\n' },
     nodeSelector: { 'kubernetes.io/os': 'linux' },

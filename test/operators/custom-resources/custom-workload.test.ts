@@ -1,4 +1,4 @@
-import { Credentials, Duty, StreamProcessor, TaskWhen } from '../../../src';
+import { Credentials, Duty, StreamProcessor, TaskKind } from '../../../src';
 import { CustomWorkload } from '../../../src/operators/custom-resources/custom-workload';
 import { processor } from '../../systems/flink/operator/render/declare';
 
@@ -6,10 +6,10 @@ const chart = () => processor();
 const plan = (of = chart()) => (of.node.findChild('fraud') as StreamProcessor).plan;
 const task = (duty?: Duty) => ({
   name: 'backup',
-  when: TaskWhen.ONCE,
+  kind: TaskKind.JOB,
   image: 'i',
   command: ['c'],
-  user: 1,
+  runAsUser: 1,
   memoryBytes: 1,
   files: [],
   ...(duty && { duty }),

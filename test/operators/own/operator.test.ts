@@ -51,11 +51,11 @@ describe.each<[string, Partial<OperatorController>]>([
 
   test('the objects match the plan', () => {
     const operator = cacheOperator({ controller: cacheController(controller) });
-    const [{ alive, gate, placement, replicas }] = (operator as any).workload.readBack().components;
+    const [{ livenessProbe, readinessProbe, placement, replicas }] = (operator as any).workload.readBack().components;
     const [planned] = operator.plan.components;
-    expect({ alive, gate, placement, replicas }).toEqual({
-      alive: planned.alive,
-      gate: planned.gate,
+    expect({ livenessProbe, readinessProbe, placement, replicas }).toEqual({
+      livenessProbe: planned.livenessProbe,
+      readinessProbe: planned.readinessProbe,
       placement: planned.placement,
       replicas: planned.replicas,
     });
@@ -79,8 +79,8 @@ test('two pods prefer different zones', () => {
   const other = new Chart(chart, 'zoned', { namespace: 'operators' });
   Platform.onPrem({ kubernetesVersion: '1.34', zones: ['a', 'b', 'c'] }).applyTo(other);
   expect(cacheOperator({ controller: cacheController({ replicas: 2 }) }, other).plan.components[0].placement).toEqual([
-    { over: Domain.HOST, atMost: 1, hard: true },
-    { over: Domain.ZONE, atMost: 1, hard: false },
+    { domain: Domain.HOST, maxPods: 1, required: true },
+    { domain: Domain.ZONE, maxPods: 1, required: false },
   ]);
 });
 

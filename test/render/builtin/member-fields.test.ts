@@ -40,11 +40,11 @@ describe('the placeholder for the name of a member', () => {
   });
 });
 
-describe('a companion', () => {
+describe('a sidecar', () => {
   test('has the image, environment, mounts and restrictions of the server, its own memory, and no probes', () => {
     const [{ image, env, volumeMounts, securityContext }, repair] = template({
       namePlaceholder: '{member}',
-      companions: [REPAIR],
+      sidecars: [REPAIR],
     }).spec.containers;
     const resources = { limits: { memory: '128Mi' }, requests: { memory: '128Mi' } };
     expect(repair).toEqual({
@@ -59,10 +59,10 @@ describe('a companion', () => {
   });
 
   test('is refused with the name of a sidecar, and in a Job', () => {
-    expect(() => render({ companions: [REPAIR], pod: { sidecars: [{ name: 'repair' }] } })).toThrow(
+    expect(() => render({ sidecars: [REPAIR], pod: { sidecars: [{ name: 'repair' }] } })).toThrow(
       'got "repair", expected a name other than',
     );
-    expect(() => render({ companions: [REPAIR] }, training())).toThrow('the Job would never end');
+    expect(() => render({ sidecars: [REPAIR] }, training())).toThrow('the Job would never end');
   });
 });
 

@@ -5,18 +5,18 @@ import { structuralFindings } from './structure';
 import {
   Audience,
   ClaimAccess,
-  ComponentLife,
+  ComponentKind,
   ComponentPlan,
   Credentials,
   Domain,
-  DoneWhen,
+  SuccessPolicy,
   EndpointPlan,
   EndpointRole,
   Failure,
   PlacementPlan,
   RolePlan,
-  RoleTold,
-  UpdateOrder,
+  MemberSelection,
+  UpdateStrategy,
   WorkloadPlan,
 } from '../../../src/core/plan';
 import { BuiltinWorkload } from '../../../src/render/builtin/builtin-workload';
@@ -30,13 +30,13 @@ function alone(change: Partial<ComponentPlan> = {}, plan: Partial<WorkloadPlan> 
   const base = kafka();
   const component: ComponentPlan = {
     name: 'member',
-    life: ComponentLife.MEMBER,
+    kind: ComponentKind.STATEFUL_SET,
     replicas: 3,
     image: 'thing:1',
-    user: 1000,
+    runAsUser: 1000,
     resources: { memoryBytes: 1024 ** 3 },
-    ports: [{ name: 'http', number: 8080, audience: Audience.CLIENTS }],
-    update: { order: UpdateOrder.SERIAL },
+    ports: [{ name: 'http', containerPort: 8080, audience: Audience.CLIENTS }],
+    update: { strategy: UpdateStrategy.ROLLING_UPDATE },
     ...change,
   };
   return {
@@ -45,7 +45,7 @@ function alone(change: Partial<ComponentPlan> = {}, plan: Partial<WorkloadPlan> 
     system: 'thing',
     components: [component],
     groups: [],
-    budgets: [],
+    pdbs: [],
     endpoints: [],
     tasks: [],
     ...plan,
@@ -182,7 +182,7 @@ describe('a token is mounted into', () => {
     };
   };
   const files = [{ name: 'a', content: 'b' }];
-  const volumes = [{ name: 'data', path: '/data', bytes: 1024 ** 3, durable: true }];
+  const volumes = [{ name: 'data', path: '/data', bytes: 1024 ** 3, persistent: true }];
   const runPath = '/run/member';
 
   test('no container by default', () => {
@@ -206,12 +206,12 @@ describe('a token is mounted into', () => {
 describe('placement', () => {
   const spec = (placement: PlacementPlan[], change: Partial<ComponentPlan> = {}, zones = ['a', 'b', 'c']) =>
     owner(alone({ placement, ...change }, { site: { ...kafka().site, zones } })).spec.template.spec;
-  const stateless = { life: ComponentLife.STATELESS, update: { order: UpdateOrder.SURGE } };
+  const stateless = { kind: ComponentKind.DEPLOYMENT, update: { strategy: UpdateStrategy.SURGE } };
 
   test('a limit of one pod per node is an anti-affinity, required or preferred', () => {
-    const hard = spec([{ over: Domain.HOST, atMost: 1, hard: true }]);
+    const hard = spec([{ domain: Domain.HOST, maxPods: 1, required: true }]);
     expect(hard.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution).toHaveLength(1);
-    expect(spec([{ over: Domain.HOST, atMost: 1, hard: false }]).affinity.podAntiAffinity).toEqual({
+    expect(spec([{ domain: Domain.HOST, maxPods: 1, required: false }]).affinity.podAntiAffinity).toEqual({
       preferredDuringSchedulingIgnoredDuringExecution: [
         { weight: 100, podAffinityTerm: expect.objectContaining({ topologyKey: 'kubernetes.io/hostname' }) },
       ],
@@ -219,7 +219,7 @@ describe('placement', () => {
   });
 
   test('a limit of two pods per node is a spread constraint with more domains than members', () => {
-    expect(spec([{ over: Domain.HOST, atMost: 2, hard: true }]).topologySpreadConstraints).toEqual([
+    expect(spec([{ domain: Domain.HOST, maxPods: 2, required: true }]).topologySpreadConstraints).toEqual([
       expect.objectContaining({
         maxSkew: 2,
         minDomains: 4,
@@ -230,7 +230,7 @@ describe('placement', () => {
   });
 
   test('a limit per zone is a spread constraint with more domains than zones, and allows only the zones of the platform', () => {
-    const hard = spec([{ over: Domain.ZONE, atMost: 1, hard: true }]);
+    const hard = spec([{ domain: Domain.ZONE, maxPods: 1, required: true }]);
     expect(hard.topologySpreadConstraints[0]).toMatchObject({
       maxSkew: 1,
       minDomains: 4,
@@ -243,54 +243,57 @@ describe('placement', () => {
   });
 
   test('a limit per zone without known zones is a spread constraint with more domains than members, and allows all zones', () => {
-    const hard = spec([{ over: Domain.ZONE, atMost: 1, hard: true }], { replicas: 5 }, []);
+    const hard = spec([{ domain: Domain.ZONE, maxPods: 1, required: true }], { replicas: 5 }, []);
     expect(hard.topologySpreadConstraints[0].minDomains).toBe(6);
     expect(hard.affinity).toBeUndefined();
   });
 
   test('a preference has no minDomains, which the API server would refuse', () => {
-    expect(spec([{ over: Domain.ZONE, atMost: 1, hard: false }]).topologySpreadConstraints[0]).not.toHaveProperty(
-      'minDomains',
-    );
+    expect(
+      spec([{ domain: Domain.ZONE, maxPods: 1, required: false }]).topologySpreadConstraints[0],
+    ).not.toHaveProperty('minDomains');
   });
 
   test('old and new pods of a Deployment are not counted together', () => {
-    const surge = spec([{ over: Domain.HOST, atMost: 1, hard: true }], stateless);
+    const surge = spec([{ domain: Domain.HOST, maxPods: 1, required: true }], stateless);
     expect(surge.affinity).toBeUndefined();
     expect(surge.topologySpreadConstraints[0]).toMatchObject({
       matchLabelKeys: ['pod-template-hash'],
       maxSkew: 1,
       minDomains: 4,
     });
-    expect(fits(alone({ placement: [{ over: Domain.HOST, atMost: 1, hard: true }], ...stateless }))).toEqual([]);
+    expect(fits(alone({ placement: [{ domain: Domain.HOST, maxPods: 1, required: true }], ...stateless }))).toEqual([]);
   });
 });
 
 describe('updates', () => {
-  const stateless = (order: UpdateOrder, settleSeconds?: number) =>
-    owner(alone({ life: ComponentLife.STATELESS, update: { order, settleSeconds } })).spec;
+  const stateless = (strategy: UpdateStrategy, minReadySeconds?: number) =>
+    owner(alone({ kind: ComponentKind.DEPLOYMENT, update: { strategy, minReadySeconds } })).spec;
 
   test.each([
-    [UpdateOrder.SURGE, { type: 'RollingUpdate', rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } }],
-    [UpdateOrder.SERIAL, { type: 'RollingUpdate', rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } }],
-    [UpdateOrder.ALL_AT_ONCE, { type: 'Recreate' }],
+    [UpdateStrategy.SURGE, { type: 'RollingUpdate', rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } }],
+    [UpdateStrategy.ROLLING_UPDATE, { type: 'RollingUpdate', rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } }],
+    [UpdateStrategy.RECREATE, { type: 'Recreate' }],
   ])('stateless pods have the strategy of the order %s', (order, strategy) => {
     expect(stateless(order).strategy).toEqual(strategy);
   });
 
   test('minReadySeconds may be longer than the default deadline of a Deployment', () => {
-    expect(stateless(UpdateOrder.SERIAL, 700)).toMatchObject({ minReadySeconds: 700, progressDeadlineSeconds: 1300 });
+    expect(stateless(UpdateStrategy.ROLLING_UPDATE, 700)).toMatchObject({
+      minReadySeconds: 700,
+      progressDeadlineSeconds: 1300,
+    });
   });
 
   test.each([
-    [ComponentLife.MEMBER, UpdateOrder.ALL_AT_ONCE],
-    [ComponentLife.MEMBER, UpdateOrder.REPLACE],
-    [ComponentLife.MEMBER, UpdateOrder.SURGE],
-    [ComponentLife.STATELESS, UpdateOrder.REPLACE],
-    [ComponentLife.RUN_TO_COMPLETION, UpdateOrder.SERIAL],
-  ])('a %s component with the order %s is refused', (life, order) => {
-    expect(() => render(alone({ life, update: { order } }))).toThrow(
-      `chart: update.order of member: got ${order}, expected`,
+    [ComponentKind.STATEFUL_SET, UpdateStrategy.RECREATE],
+    [ComponentKind.STATEFUL_SET, UpdateStrategy.REPLACE],
+    [ComponentKind.STATEFUL_SET, UpdateStrategy.SURGE],
+    [ComponentKind.DEPLOYMENT, UpdateStrategy.REPLACE],
+    [ComponentKind.JOB, UpdateStrategy.ROLLING_UPDATE],
+  ])('a %s component with the order %s is refused', (kind, strategy) => {
+    expect(() => render(alone({ kind, update: { strategy } }))).toThrow(
+      `chart: update.order of member: got ${strategy}, expected`,
     );
   });
 });
@@ -301,14 +304,14 @@ describe('endpoints', () => {
     component: 'member',
     port: 'http',
     role: EndpointRole.ANY,
-    told: RoleTold.ALL,
+    selectedBy: MemberSelection.ALL,
     encrypted: true,
     credentials: Credentials.NONE,
     ...change,
   });
   const ports = [
-    { name: 'http', number: 80, audience: Audience.CLIENTS },
-    { name: 'grpc', number: 90, audience: Audience.CLIENTS, appProtocol: 'grpc' },
+    { name: 'http', containerPort: 80, audience: Audience.CLIENTS },
+    { name: 'grpc', containerPort: 90, audience: Audience.CLIENTS, appProtocol: 'grpc' },
   ];
   const services = (...endpoints: EndpointPlan[]) =>
     render(alone({ ports }, { endpoints })).objects.filter(
@@ -330,7 +333,9 @@ describe('endpoints', () => {
   });
 
   test('can select the first member by its ordinal', () => {
-    expect(services(endpoint({ role: EndpointRole.PRIMARY, told: RoleTold.ORDINAL }))[0].spec.selector).toMatchObject({
+    expect(
+      services(endpoint({ role: EndpointRole.PRIMARY, selectedBy: MemberSelection.ORDINAL }))[0].spec.selector,
+    ).toMatchObject({
       'statefulset.kubernetes.io/pod-name': 'thing-member-0',
     });
   });
@@ -338,17 +343,17 @@ describe('endpoints', () => {
   test.each<[string, EndpointPlan[], string]>([
     [
       'an endpoint for all members except the first',
-      [endpoint({ role: EndpointRole.STANDBY, told: RoleTold.ORDINAL })],
+      [endpoint({ role: EndpointRole.STANDBY, selectedBy: MemberSelection.ORDINAL })],
       'a Service can\'t select "all but the first"',
     ],
     [
       'a selection by label without a label',
-      [endpoint({ told: RoleTold.LABEL })],
+      [endpoint({ selectedBy: MemberSelection.LABEL })],
       'role of endpoint http: got no label',
     ],
     [
       'different pods behind one Service',
-      [endpoint(), endpoint({ name: 'rw', told: RoleTold.LABEL, label: { role: 'x' } })],
+      [endpoint(), endpoint({ name: 'rw', selectedBy: MemberSelection.LABEL, label: { role: 'x' } })],
       'endpoints http, rw: got one Service "thing" for different pods',
     ],
     [
@@ -367,13 +372,16 @@ describe('a Job that ends', () => {
   test('when the first index is done needs Kubernetes 1.31', () => {
     const plan = training();
     expect(() => render({ ...plan, site: { ...plan.site, kubernetesMinor: 30 } })).toThrow(
-      'finish.doneWhen of worker: got first on Kubernetes 1.30, expected Kubernetes 1.31',
+      'job.successPolicy of worker: got first on Kubernetes 1.30, expected Kubernetes 1.31',
     );
   });
 
   test('when all indexes are done needs no newer version', () => {
     const plan = training();
-    const components = plan.components.map((component) => ({ ...component, finish: { doneWhen: DoneWhen.ALL } }));
+    const components = plan.components.map((component) => ({
+      ...component,
+      job: { successPolicy: SuccessPolicy.ALL },
+    }));
     const old = { ...plan, components, site: { ...plan.site, kubernetesMinor: 27 } };
     expect(fits(old)).toEqual([]);
     expect(owner(old).spec).toMatchObject({ backoffLimit: 6 });
@@ -384,10 +392,10 @@ describe('a Job that ends when one of its pods succeeds', () => {
   const job = (change: Partial<ComponentPlan> = {}) =>
     owner(
       alone({
-        life: ComponentLife.RUN_TO_COMPLETION,
-        update: { order: UpdateOrder.REPLACE },
+        kind: ComponentKind.JOB,
+        update: { strategy: UpdateStrategy.REPLACE },
         replicas: 2,
-        finish: { doneWhen: DoneWhen.ANY },
+        job: { successPolicy: SuccessPolicy.ANY },
         ...change,
       }),
     );
@@ -400,8 +408,8 @@ describe('a Job that ends when one of its pods succeeds', () => {
   test('has another name and an immutable ConfigMap for each run', () => {
     const first = render(
       alone({
-        life: ComponentLife.RUN_TO_COMPLETION,
-        update: { order: UpdateOrder.REPLACE },
+        kind: ComponentKind.JOB,
+        update: { strategy: UpdateStrategy.REPLACE },
         run: 'r8',
         runPath: '/run/member',
         files: [{ name: 'x.sh', content: 'true' }],
@@ -420,15 +428,15 @@ describe('a Job that ends when one of its pods succeeds', () => {
   });
 
   test('restarts failed containers in their pods with inPlace, which can not be combined with exit codes', () => {
-    const spec = job({ finish: { doneWhen: DoneWhen.ANY, attempts: 9, inPlace: true } }).spec;
+    const spec = job({ job: { successPolicy: SuccessPolicy.ANY, backoffLimit: 9, restartsOnFailure: true } }).spec;
     expect([spec.backoffLimit, spec.podFailurePolicy, spec.template.spec.restartPolicy]).toEqual([
       9,
       undefined,
       'OnFailure',
     ]);
-    expect(() => job({ finish: { doneWhen: DoneWhen.ANY, inPlace: true, fatalExitCodes: [3] } })).toThrow(
-      'finish.inPlace of member: got true with the exit codes 3, expected no exit codes',
-    );
+    expect(() =>
+      job({ job: { successPolicy: SuccessPolicy.ANY, restartsOnFailure: true, fatalExitCodes: [3] } }),
+    ).toThrow('job.restartsOnFailure of member: got true with the exit codes 3, expected no exit codes');
   });
 
   test('can not have variables with an index', () => {
@@ -442,8 +450,8 @@ describe('a Job whose pods find each other', () => {
   const gang = (change: Partial<ComponentPlan> = {}, plan: Partial<WorkloadPlan> = {}) =>
     alone(
       {
-        life: ComponentLife.RUN_TO_COMPLETION,
-        update: { order: UpdateOrder.REPLACE },
+        kind: ComponentKind.JOB,
+        update: { strategy: UpdateStrategy.REPLACE },
         command: ['train'],
         ranks: {
           strategy: 'in-step',
@@ -490,7 +498,7 @@ describe('a Job whose pods find each other', () => {
   test('admits connections between its pods on any port', () => {
     const { workload } = render(
       gang({
-        ports: [{ name: 'http', number: 8080, audience: Audience.PEERS, peers: ['member'] }],
+        ports: [{ name: 'http', containerPort: 8080, audience: Audience.PEERS, peers: ['member'] }],
         anyPortPeers: ['member'],
       }),
     );
@@ -504,12 +512,12 @@ describe('a Job whose pods find each other', () => {
   test('waits in its queue', () => {
     const queue = {
       name: 'q',
-      keptBy: 'line',
+      controller: 'line',
       startsTogether: true,
       kinds: ['batch/job'],
       labels: { line: 'q' },
       podAnnotations: { pods: 'q' },
-      scheduler: 'line',
+      schedulerName: 'line',
     };
     const job = owner(gang({}, { queue }));
     expect(job.metadata.labels.line).toBe('q');
@@ -522,7 +530,7 @@ describe('a Job whose pods find each other', () => {
 
   test('does not count pods that were stopped as failures', () => {
     expect(
-      owner(gang({ finish: { doneWhen: DoneWhen.ALL, uncountedExitCodes: [143], fatalExitCodes: [2] } })).spec
+      owner(gang({ job: { successPolicy: SuccessPolicy.ALL, uncountedExitCodes: [143], fatalExitCodes: [2] } })).spec
         .podFailurePolicy.rules,
     ).toEqual([
       { action: 'Ignore', onPodConditions: [{ status: 'True', type: 'DisruptionTarget' }] },
@@ -539,7 +547,7 @@ describe('a Job whose pods find each other', () => {
     ],
     [
       'pods without an index',
-      { finish: { doneWhen: DoneWhen.ANY }, ...roles({ name: 'worker', replicas: 3 }) },
+      { job: { successPolicy: SuccessPolicy.ANY }, ...roles({ name: 'worker', replicas: 3 }) },
       'ranks of member: got 3 in a component with 3 pods without indexes',
     ],
     [
@@ -568,7 +576,7 @@ describe('a Job whose pods find each other', () => {
     ],
     [
       'an exit code that is both ignored and fatal',
-      { finish: { doneWhen: DoneWhen.ALL, uncountedExitCodes: [143], fatalExitCodes: [143] } },
+      { job: { successPolicy: SuccessPolicy.ALL, uncountedExitCodes: [143], fatalExitCodes: [143] } },
       'fatalExitCodes of member: got 143, which is also the exit code of pods that were stopped',
     ],
   ])('refused: %s', (_, change, text) => {
@@ -578,7 +586,7 @@ describe('a Job whose pods find each other', () => {
 
 describe('variables', () => {
   const variables = (change: Partial<ComponentPlan>) => owner(alone(change)).spec.template.spec.containers[0].env;
-  const gang = { life: ComponentLife.RUN_TO_COMPLETION, update: { order: UpdateOrder.REPLACE } };
+  const gang = { kind: ComponentKind.JOB, update: { strategy: UpdateStrategy.REPLACE } };
 
   test('the index comes before the variables that refer to it, and other references are not expanded', () => {
     expect(
@@ -613,7 +621,7 @@ describe('variables', () => {
 describe('a shared claim', () => {
   test('that exists is mounted and not created', () => {
     const plan = alone(
-      { shared: [{ name: 'images', claim: 'images', path: '/data' }] },
+      { shared: [{ name: 'images', claimName: 'images', path: '/data' }] },
       { claims: [{ name: 'images', access: ClaimAccess.MANY_NODES }] },
     );
     expect(render(plan).objects.map(({ kind }) => kind)).not.toContain('PersistentVolumeClaim');
@@ -624,13 +632,13 @@ describe('a shared claim', () => {
   });
 
   test('that is not in the plan is refused', () => {
-    expect(() => render(alone({ shared: [{ name: 'images', claim: 'images', path: '/data' }] }))).toThrow(
+    expect(() => render(alone({ shared: [{ name: 'images', claimName: 'images', path: '/data' }] }))).toThrow(
       'shared volume images of member: got PVC "images", expected one of the plan\'s: it has none',
     );
   });
 });
 
-describe('budgets', () => {
+describe('pdbs', () => {
   test('of a Job have minAvailable, because its owner has no scale', () => {
     expect(
       render(training()).workload.object('PodDisruptionBudget', 'mnist-r7-worker').toJson().spec.minAvailable,
@@ -641,7 +649,7 @@ describe('budgets', () => {
     const plan = {
       ...cassandra(),
       components: [...cassandra().components, { ...cassandra().components[0], name: 'seed' }],
-      budgets: [{ components: ['node', 'seed'], maxUnavailable: 1 }],
+      pdbs: [{ components: ['node', 'seed'], maxUnavailable: 1 }],
     };
     expect(render(plan).workload.object('PodDisruptionBudget', 'profiles-node').toJson().spec).toEqual({
       maxUnavailable: 1,
@@ -659,7 +667,7 @@ describe('budgets', () => {
         { components: ['member'], maxUnavailable: 1 },
         { components: ['member'], maxUnavailable: 2 },
       ],
-      'budgets: got component member in two PDBs',
+      'pdbs: got component member in two PDBs',
     ],
     [
       'an unknown component',
@@ -667,9 +675,9 @@ describe('budgets', () => {
       'PDB of x: got component "x", expected one of member',
     ],
     ['no eviction', [{ components: ['member'], maxUnavailable: 0 }], 'PDB of member: got 0 of 3 pods'],
-    ['a budget without components', [{ components: [], maxUnavailable: 1 }], 'PDB of nothing: got 1 of 0 pods'],
-  ])('refused: %s', (_, budgets, text) => {
-    expect(() => render(alone({}, { budgets }))).toThrow(text);
+    ['a PDB without components', [{ components: [], maxUnavailable: 1 }], 'PDB of nothing: got 1 of 0 pods'],
+  ])('refused: %s', (_, pdbs, text) => {
+    expect(() => render(alone({}, { pdbs }))).toThrow(text);
   });
 });
 
@@ -699,13 +707,13 @@ describe('names', () => {
     ],
     [
       'a long port',
-      alone({ ports: [{ name: 'a-port-with-a-name', number: 1, audience: Audience.PEERS }] }),
+      alone({ ports: [{ name: 'a-port-with-a-name', containerPort: 1, audience: Audience.PEERS }] }),
       'port of component member: got "a-port-with-a-name"',
     ],
     [
       'a Job whose last pod has a name that is too long',
       alone(
-        { life: ComponentLife.RUN_TO_COMPLETION, update: { order: UpdateOrder.REPLACE }, replicas: 1001 },
+        { kind: ComponentKind.JOB, update: { strategy: UpdateStrategy.REPLACE }, replicas: 1001 },
         { name: 'n'.repeat(52) },
       ),
       'name of the last pod of the Job: got',
@@ -721,9 +729,9 @@ describe('names', () => {
 });
 
 describe('a component is refused with', () => {
-  const volume = { name: 'data', path: '/data', bytes: 1024 ** 3, durable: true };
+  const volume = { name: 'data', path: '/data', bytes: 1024 ** 3, persistent: true };
   test.each<[string, Partial<ComponentPlan>, string]>([
-    ['the user root', { user: 0 }, 'user of member: got 0'],
+    ['the user root', { runAsUser: 0 }, 'user of member: got 0'],
     [
       'files without runPath',
       { files: [{ name: 'a', content: '' }] },
@@ -746,12 +754,12 @@ describe('a component is refused with', () => {
     ],
     [
       'a persistent volume for stateless pods',
-      { life: ComponentLife.STATELESS, volumes: [volume] },
+      { kind: ComponentKind.DEPLOYMENT, volumes: [volume] },
       'volume data of member: got a persistent volume',
     ],
     [
       'a persistent volume for a Job',
-      { life: ComponentLife.RUN_TO_COMPLETION, update: { order: UpdateOrder.REPLACE }, volumes: [volume] },
+      { kind: ComponentKind.JOB, update: { strategy: UpdateStrategy.REPLACE }, volumes: [volume] },
       'volume data of member: got a persistent volume',
     ],
     [
@@ -806,7 +814,7 @@ describe('a component is refused with', () => {
 });
 
 test('a volume at /tmp replaces the default one', () => {
-  const plan = alone({ volumes: [{ name: 'scratch', path: '/tmp', bytes: 1024 ** 3, durable: false }] });
+  const plan = alone({ volumes: [{ name: 'scratch', path: '/tmp', bytes: 1024 ** 3, persistent: false }] });
   expect(owner(plan).spec.template.spec.containers[0].volumeMounts).toEqual([{ name: 'scratch', mountPath: '/tmp' }]);
   expect(fits(plan)).toEqual([]);
 });
@@ -858,8 +866,8 @@ describe('for the comparison of manifests, annotations of the StatefulSet contai
   });
 
   test('the guarantees that status compares, if there are any', () => {
-    const declared = (promise: WorkloadPlan['promise']) =>
-      owner({ ...kafka(), promise }).metadata.annotations['cdk8s-data/guarantees'];
+    const declared = (guarantees: WorkloadPlan['guarantees']) =>
+      owner({ ...kafka(), guarantees }).metadata.annotations['cdk8s-data/guarantees'];
     const none = { survives: Failure.NONE, servesDuringMaintenance: false, keepsAcknowledgedWrites: false };
     expect(declared(none)).toBeUndefined();
     expect(declared({ ...none, recoveryPointSeconds: 60 })).toBe(

@@ -72,7 +72,7 @@ export function structuralFindings(objects: any[], options: StructureOptions = {
     services,
     mounts,
     references,
-    budgets,
+    pdbs,
     headless,
     bindings,
     empties,
@@ -340,29 +340,27 @@ function references(world: World): void {
   }
 }
 
-function budgets(world: World): void {
+function pdbs(world: World): void {
   const { objects, owners, complain } = world;
   const all = objects.filter((object) => object.kind === 'PodDisruptionBudget');
   for (const { object, namespace, labels } of owners) {
-    const over = all.filter(
-      (budget) => budget.metadata.namespace === namespace && selects(budget.spec.selector, labels),
-    );
+    const over = all.filter((pdb) => pdb.metadata.namespace === namespace && selects(pdb.spec.selector, labels));
     if (over.length > 1) complain('budget', object, `its pods are in ${over.length} budgets, so they can't be evicted`);
   }
-  for (const budget of all) {
-    const behind = selected(world, budget.metadata.namespace, budget.spec.selector);
+  for (const pdb of all) {
+    const behind = selected(world, pdb.metadata.namespace, pdb.spec.selector);
     const pods = behind.reduce((sum, candidate) => sum + (candidate.pods ?? 0), 0);
-    const { maxUnavailable, minAvailable } = budget.spec;
+    const { maxUnavailable, minAvailable } = pdb.spec;
     if ((maxUnavailable === undefined) === (minAvailable === undefined)) {
-      complain('budget', budget, 'needs either maxUnavailable or minAvailable');
+      complain('budget', pdb, 'needs either maxUnavailable or minAvailable');
     }
     const percent = (value: unknown) => Math.ceil((parseFloat(String(value)) * pods) / 100);
     const number = (value: any) => (typeof value === 'string' ? percent(value) : value);
     const allowed = maxUnavailable !== undefined ? number(maxUnavailable) : pods - number(minAvailable);
-    if (allowed < 1) complain('budget', budget, 'allows no eviction, so drains never end');
+    if (allowed < 1) complain('budget', pdb, 'allows no eviction, so drains never end');
     const scalable = behind.every((candidate) => ['StatefulSet', 'Deployment'].includes(candidate.object.kind));
     if (!scalable && typeof minAvailable !== 'number') {
-      complain('budget', budget, 'its owner has no scale, so only an integer minAvailable works');
+      complain('budget', pdb, 'its owner has no scale, so only an integer minAvailable works');
     }
   }
 }

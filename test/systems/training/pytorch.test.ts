@@ -278,8 +278,8 @@ describe('elastic nodes', () => {
       resources: { memory: { limit: Size.gibibytes(1) } },
       platform: Platform.onPrem({ kubernetesVersion: '1.31' }),
     });
-    expect(plan.components[0].ranks?.elastic).toEqual({ fewest: 2, most: 6, restarts: 7 });
-    expect(plan.groups[0]).toMatchObject({ copies: 6, servesWith: 2, startOvers: 3 });
+    expect(plan.components[0].ranks?.elastic).toEqual({ minReplicas: 2, maxReplicas: 6, restarts: 7 });
+    expect(plan.groups[0]).toMatchObject({ copies: 6, servesWith: 2, maxRestarts: 3 });
   });
 });
 

@@ -100,8 +100,8 @@ describe('parameter servers', () => {
     expect(() => job(big)).toThrow(
       'framework: got different resources for the role ps, expected the same resources for all roles',
     );
-    const resources = { memoryBytes: 1024, cpuMillis: 500, devices: { 'nvidia.com/gpu': '1' } };
-    const { roles } = big.plan({ resources, command: [], startOvers: 1 } as unknown as TrainingRequest).components[0]
+    const resources = { memoryBytes: 1024, cpuMillis: 500, extendedResources: { 'nvidia.com/gpu': '1' } };
+    const { roles } = big.plan({ resources, command: [], maxRestarts: 1 } as unknown as TrainingRequest).components[0]
       .ranks!;
     expect(roles.map((role) => [role.name, role.resources])).toEqual([
       ['chief', { memoryBytes: 1024, cpuMillis: 500 }],

@@ -16,19 +16,19 @@ const storage = DataStorage.persistent(Size.gibibytes(8));
 const settings = (props: Partial<ValkeyClusterProps>) => sessions(props).file('valkey.conf').split('\n');
 
 test('a replicated cluster survives a node by default, and one instance promises nothing', () => {
-  expect(sessions().cache.plan.promise).toEqual({
+  expect(sessions().cache.plan.guarantees).toEqual({
     survives: Failure.NODE,
     keepsAcknowledgedWrites: false,
     servesDuringMaintenance: true,
   });
-  expect(sessions({ replicas: 1 }).cache.plan.promise).toEqual({
+  expect(sessions({ replicas: 1 }).cache.plan.guarantees).toEqual({
     survives: Failure.NONE,
     keepsAcknowledgedWrites: false,
     servesDuringMaintenance: false,
   });
 });
 
-test('one instance has no Sentinel, proxy or budget, and accepts writes alone', () => {
+test('one instance has no Sentinel, proxy or PDB, and accepts writes alone', () => {
   const { template, find, file, cache } = sessions({ replicas: 1 });
   expect(template).toMatchObject({
     spec: { containers: [{ name: 'server', ports: [{ name: 'client', containerPort: 6379 }] }] },

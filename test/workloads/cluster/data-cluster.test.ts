@@ -86,14 +86,14 @@ describe('a patch', () => {
       /placement\/domains/,
     ],
     [
-      'a disruption budget that allows two evictions at once',
+      'a PDB that allows two evictions at once',
       'PodDisruptionBudget',
       'events-broker',
       JsonPatch.replace('/spec/maxUnavailable', 2),
       /disruption\/budget/,
     ],
     [
-      'a disruption budget that allows no eviction',
+      'a PDB that allows no eviction',
       'PodDisruptionBudget',
       'events-broker',
       JsonPatch.replace('/spec/maxUnavailable', 0),

@@ -75,8 +75,8 @@ describe('pods and imageRegistry', () => {
     ['localhost:5000/team/log:1', 'team/log:1'],
     ['mirror.example.com/all/log:1', 'log:1'],
   ])('move the image %s', (image, repository) => {
-    const companions = [{ name: 'repair', image, command: ['repair'], memoryBytes: 2 ** 24 }];
-    const cluster = log(OPTIONS, member({ image, companions }));
+    const sidecars = [{ name: 'repair', image, command: ['repair'], memoryBytes: 2 ** 24 }];
+    const cluster = log(OPTIONS, member({ image, sidecars }));
     const moved = `mirror.example.com/all/${repository}`;
     expect(podOf(cluster).containers).toMatchObject([{ image: moved }, { image: moved }]);
   });
@@ -190,7 +190,7 @@ describe('survives', () => {
       });
     };
     const unknown = declare((plan) => {
-      const ports = plan.components[0].ports.map((port) => ({ ...port, number: port.number + 5000 }));
+      const ports = plan.components[0].ports.map((port) => ({ ...port, containerPort: port.containerPort + 5000 }));
       return {
         system: 'ledger',
         ...member({ image: 'registry.example.com/ledger:1', command: ['serve'], ports })(plan),

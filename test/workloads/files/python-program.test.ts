@@ -7,7 +7,7 @@ import {
   FlinkVersion,
   ObjectStore,
   Platform,
-  PodPlan,
+  PodOptions,
   SharedVolume,
   StreamProcessor,
   StreamProcessorProps,
@@ -22,7 +22,7 @@ interface Program {
   readonly code?: string;
   readonly script?: string;
   readonly setup?: string;
-  readonly pods?: PodPlan;
+  readonly pods?: PodOptions;
 }
 type Work = BatchJob | StreamProcessor;
 

@@ -13,7 +13,7 @@ import {
   KafkaVersion,
   OnPremProps,
   Platform,
-  PodPlan,
+  PodOptions,
   Risk,
   Rule,
 } from '../../../src';
@@ -43,7 +43,7 @@ export interface Declaration {
   readonly controllerResources?: ResourcesDeclaration;
   readonly heapMib?: number;
   readonly config?: Record<string, string>;
-  readonly pods?: PodPlan;
+  readonly pods?: PodOptions;
   readonly imageRegistry?: string;
   readonly clusterId?: string;
   readonly certificates?: 'self-signed' | 'issuer' | Record<string, string>;
@@ -286,7 +286,7 @@ const sound: fc.Arbitrary<ResourcesDeclaration> = fc.record({
 
 const text = fc.string({ minLength: 1, maxLength: 12 });
 
-const pods: fc.Arbitrary<PodPlan> = fc.record(
+const pods: fc.Arbitrary<PodOptions> = fc.record(
   {
     labels: fc.constantFrom<Record<string, string>[]>({ team: 'shop' }, { 'example.com/tier': 'data', 'x': '' }),
     annotations: fc.dictionary(fc.constantFrom('example.com/a', 'b'), text),
@@ -456,7 +456,7 @@ const oddPlatform: fc.Arbitrary<PlatformDeclaration> = fc.record({
   drainSeconds: optional(fc.constantFrom(0, 30, 0.5)),
   volumesFollowPods: optional(fc.boolean()),
 });
-const oddPods = fc.constantFrom<PodPlan[]>(
+const oddPods = fc.constantFrom<PodOptions[]>(
   { labels: { 'app.kubernetes.io/name': 'mine' } },
   { annotations: { 'cdk8s-data/files': 'mine' } },
   { environment: { CLUSTER_ID: 'mine' } },

@@ -78,7 +78,7 @@ function readPods(objects: any[]): Pods[] {
             .map((c) => c.maxSkew),
         );
       const finite = (n: number) => (Number.isFinite(n) ? n : undefined);
-      const budgets = objects.filter(
+      const pdbs = objects.filter(
         ({ kind, spec: own }) => kind === 'PodDisruptionBudget' && matches(own.selector, labels),
       );
       return {
@@ -92,8 +92,7 @@ function readPods(objects: any[]): Pods[] {
         knowsRack: pod.initContainers.some((container: any) =>
           container.env.some((variable: any) => variable.name === 'ZONES'),
         ),
-        evictions:
-          budgets.length === 0 ? spec.replicas : Math.min(...budgets.map(({ spec: own }) => own.maxUnavailable)),
+        evictions: pdbs.length === 0 ? spec.replicas : Math.min(...pdbs.map(({ spec: own }) => own.maxUnavailable)),
         settings,
       };
     });

@@ -1,11 +1,11 @@
 import { App, Chart, Duration, Testing } from 'cdk8s';
 import {
-  ComponentLife,
+  ComponentKind,
   IStreamApplication,
   Metrics,
   StreamProcessor,
   StreamRequest,
-  UpdateOrder,
+  UpdateStrategy,
   WorkloadPlan,
 } from '../../../src';
 import { application, synth } from '../../systems/kafka-streams/declare';
@@ -35,7 +35,9 @@ test('an application that ignores suspended is refused', () => {
 test('a custom application can suspend a Deployment', () => {
   const stateless = (plan: WorkloadPlan): WorkloadPlan => ({
     ...plan,
-    components: [{ ...plan.components[0], life: ComponentLife.STATELESS, update: { order: UpdateOrder.ALL_AT_ONCE } }],
+    components: [
+      { ...plan.components[0], kind: ComponentKind.DEPLOYMENT, update: { strategy: UpdateStrategy.RECREATE } },
+    ],
   });
   const objects = Testing.synth(Chart.of(custom({ suspended: true }, (request) => request, stateless)));
   expect(objects.find(({ kind }) => kind === 'Deployment').spec.replicas).toBe(0);

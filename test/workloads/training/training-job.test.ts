@@ -61,7 +61,7 @@ class Line implements IWorkQueue {
   public _queue(): QueuePlan {
     return {
       name: 'research',
-      keptBy: 'line',
+      controller: 'line',
       startsTogether: true,
       kinds: ['batch/job'],
       labels: { line: 'research' },
@@ -525,14 +525,14 @@ describe('gangs', () => {
     expect(() => synth({ acceptedRisks: [], operator })).not.toThrow();
     const chart = new Chart(new App(), 'training', { namespace: 'research' });
     const { plan } = new TrainingJob(chart, 'mnist', { ...PROPS, operator: undefined });
-    const common = ({ groups, acceptedRisks, components: [{ finish, ...component }], ...rest }: WorkloadPlan) => ({
+    const common = ({ groups, acceptedRisks, components: [{ job: finish, ...component }], ...rest }: WorkloadPlan) => ({
       ...rest,
       component,
     });
     expect(common(plans[0])).toEqual(common(plan));
     // the default fatal exit codes apply only without a controller, because not all controllers support exit codes
-    expect(plans[0].components[0].finish).toEqual({ ...plan.components[0].finish, fatalExitCodes: [] });
-    expect(plans[0].groups[0].startedTogetherBy).toBe('Gangs 1.0.0');
+    expect(plans[0].components[0].job).toEqual({ ...plan.components[0].job, fatalExitCodes: [] });
+    expect(plans[0].groups[0].gangScheduler).toBe('Gangs 1.0.0');
   });
 
   test('accept connections on all ports from their own pods, and none from others', () => {

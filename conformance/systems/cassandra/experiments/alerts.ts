@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'fs';
 import { tmpdir } from 'os';
 import { join } from 'path';
 import { KubeObject } from '../../../harness/kubernetes/api';
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { Figures } from '../../../harness/record';
 import { alertsIn, Firing, Rules, rulesIn, summaryOf, tryMoments } from '../../../harness/watching/promtool';
 import { lasting, Sample, scrape, valuesOf } from '../../../harness/watching/scraped';

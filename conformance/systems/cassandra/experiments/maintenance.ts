@@ -2,7 +2,7 @@
 import { warnsOfOne } from './alerts';
 import { ZONE_LABEL } from '../../../harness/cluster/zones';
 import { isReady } from '../../../harness/kubernetes/status';
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { Figures, seconds } from '../../../harness/record';
 import { MEMBERS } from '../declaration';
 import { survived, writesContinue } from '../judge';

@@ -6,7 +6,7 @@ import { copyKey, LeakedKey } from '../../../certificates/leaked-key';
 import { replaceCa } from '../../../certificates/replace-ca';
 import { Runbook } from '../../../certificates/runbook';
 import { LocalCluster } from '../../../harness/cluster/cluster';
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { Figures } from '../../../harness/record';
 import { WITNESS } from '../client';
 import { CassandraDeclaration, CLUSTER, DISKS, MEMBERS } from '../declaration';

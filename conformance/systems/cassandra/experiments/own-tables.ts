@@ -1,5 +1,5 @@
 // Experiments with the permissions of a user on a table that it has created.
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { Figures } from '../../../harness/record';
 import { READER } from '../client';
 import { CassandraDeclaration, KEYSPACE, TABLE } from '../declaration';

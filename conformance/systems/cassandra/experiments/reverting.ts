@@ -1,5 +1,5 @@
 // Tests the return to an earlier declaration with plain kubectl apply, which deletes nothing.
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { Figures } from '../../../harness/record';
 import { READER } from '../client';
 import { TABLE } from '../declaration';

@@ -1,5 +1,5 @@
 // Tests a new patch version.
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { Figures, seconds } from '../../../harness/record';
 import { survived } from '../judge';
 import { CassandraWorld } from '../world';

@@ -1,7 +1,7 @@
 // Negative controls: the same experiments fail with an intentional defect, each with the expected error.
 import { LocalCluster } from '../../../harness/cluster/cluster';
-import { Broken } from '../../../harness/promises/broken';
-import { mustFailWith } from '../../../harness/promises/must-fail';
+import { Broken } from '../../../harness/guarantees/broken';
+import { mustFailWith } from '../../../harness/guarantees/must-fail';
 import { recorder } from '../../../harness/record';
 import { CARELESS, ownSeeds } from '../broken';
 import { FAULTY, KEYSPACE } from '../declaration';

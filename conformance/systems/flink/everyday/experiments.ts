@@ -1,7 +1,7 @@
 // The experiments with the programs in SQL and Python. Each returns its measurements, or throws an error.
 import { CHANGED_SQL } from './declaration';
 import { EverydayWorld } from './world';
-import { Broken } from '../../../harness/promises/broken';
+import { Broken } from '../../../harness/guarantees/broken';
 import { Figures, secondsSince } from '../../../harness/record';
 
 /** Installs the processor, together with Kafka if it is the first. */

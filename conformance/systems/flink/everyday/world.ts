@@ -22,7 +22,7 @@ import { KubeObject } from '../../../harness/kubernetes/api';
 import { namespaceOf } from '../../../harness/kubernetes/namespace';
 import { isReady } from '../../../harness/kubernetes/status';
 import { installObjectStore } from '../../../harness/object-store';
-import { Broken } from '../../../harness/promises/broken';
+import { Broken } from '../../../harness/guarantees/broken';
 import { PATIENCE_SECONDS, Processor } from '../processor';
 
 /** A time limit until the output of an order is committed, which includes the interval at which files are closed. */

@@ -6,7 +6,7 @@ import { LocalCluster } from '../../../harness/cluster/cluster';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { namespaceOf, removeAtOnce } from '../../../harness/kubernetes/namespace';
 import { isReady } from '../../../harness/kubernetes/status';
-import { Broken } from '../../../harness/promises/broken';
+import { Broken } from '../../../harness/guarantees/broken';
 import { consume } from '../../kafka/reader';
 import { Writer } from '../../kafka/writer';
 import { miscounted } from '../counted';

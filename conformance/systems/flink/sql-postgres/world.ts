@@ -5,7 +5,7 @@ import { LocalCluster } from '../../../harness/cluster/cluster';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { namespaceOf } from '../../../harness/kubernetes/namespace';
 import { isReady } from '../../../harness/kubernetes/status';
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { FAST_JAVA } from '../../kafka/connect/workloads';
 import { PSQL } from '../../postgresql/witness';
 import { PATIENCE_SECONDS, Processor } from '../processor';

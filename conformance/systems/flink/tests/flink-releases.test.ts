@@ -1,7 +1,7 @@
 // Releases of a Flink job that change only the image and the number.
 import { LocalCluster } from '../../../harness/cluster/cluster';
-import { Broken } from '../../../harness/promises/broken';
-import { mustFailWith } from '../../../harness/promises/must-fail';
+import { Broken } from '../../../harness/guarantees/broken';
+import { mustFailWith } from '../../../harness/guarantees/must-fail';
 import { Figures, recorder } from '../../../harness/record';
 import { withPassiveConnections } from '../broken';
 import { FlinkDeclaration } from '../declaration';

@@ -1,7 +1,7 @@
 // A Flink job between two Kafka topics counts each record exactly once.
 import { LocalCluster } from '../../../harness/cluster/cluster';
-import { Broken } from '../../../harness/promises/broken';
-import { mustFailWith } from '../../../harness/promises/must-fail';
+import { Broken } from '../../../harness/guarantees/broken';
+import { mustFailWith } from '../../../harness/guarantees/must-fail';
 import { recorder } from '../../../harness/record';
 import { killLeader, killWorker } from '../experiments';
 import { AT_LEAST_ONCE, EXACTLY_ONCE } from '../pipeline/declaration';

@@ -2,9 +2,9 @@
 // broker.
 import { LocalCluster } from '../../../harness/cluster/cluster';
 import { GATES } from '../../../harness/cluster/control-plane';
-import { Broken } from '../../../harness/promises/broken';
-import { mustFailWith } from '../../../harness/promises/must-fail';
-import { onlyGrantedPodsConnect } from '../../../harness/promises/stranger';
+import { Broken } from '../../../harness/guarantees/broken';
+import { mustFailWith } from '../../../harness/guarantees/must-fail';
+import { onlyGrantedPodsConnect } from '../../../harness/guarantees/stranger';
 import { recorder } from '../../../harness/record';
 import { NAMESPACE, PROCESSOR } from '../declaration';
 import { beCareless, install, kill, loseVolume, loseZone, rejoin, roll, scaleIn, scaleOut } from '../experiments';

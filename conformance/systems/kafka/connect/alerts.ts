@@ -1,7 +1,7 @@
 // Evaluates the alerts of the workers with their real metrics.
 import { MISTAKEN_MIRROR, SINK } from './declaration';
 import { ConnectWorld, WORKER, WORKERS } from './world';
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { Figures } from '../../../harness/record';
 import { Firing, onlyAlerts, tryAlerts } from '../../../harness/watching/promtool';
 import { lasting, Sample, scrape, valuesOf } from '../../../harness/watching/scraped';

@@ -2,7 +2,7 @@
 import { CAPTURE, EVENTS, READER, WRITER } from './declaration';
 import { Replay } from './replay';
 import { ConnectWorld } from './world';
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { Figures } from '../../../harness/record';
 import { CLIENT_CONTAINER } from '../../postgresql/witness';
 

@@ -3,7 +3,7 @@ import { CapturedTable } from './captured-table';
 import { CAPTURE, CAPTURED, declare, REMOVED, SUSPENDED, WRITER } from './declaration';
 import { ConnectWorld, WORKER, WORKERS } from './world';
 import { KubeObject } from '../../../harness/kubernetes/api';
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { Figures, seconds } from '../../../harness/record';
 import { CLIENT_CONTAINER } from '../../postgresql/witness';
 

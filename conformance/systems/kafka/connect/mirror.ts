@@ -1,7 +1,7 @@
 // The experiments with a mirror. The records are numbers, each with itself as the key.
 import { COUNTING_GROUP, EVENTS, MIRRORED, MOVING_GROUP, READER, SOURCE, SOURCE_CLIENT } from './declaration';
 import { ConnectWorld, PATIENCE_SECONDS } from './world';
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { Figures } from '../../../harness/record';
 
 export const RECORDS = 3000;

@@ -2,7 +2,7 @@
 import { clientProperties } from './client-files';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { openPort } from '../../../harness/kubernetes/policies';
-import { Broken } from '../../../harness/promises/broken';
+import { Broken } from '../../../harness/guarantees/broken';
 import { CLUSTER, OTHER_TOPIC, OUTSIDE_HOST, OUTSIDE_PORT } from '../declaration';
 import { KafkaWorld } from '../world';
 

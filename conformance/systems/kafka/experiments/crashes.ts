@@ -6,7 +6,7 @@ import { NODE_GRACE_SECONDS } from '../../../harness/cluster/control-plane';
 import { zonesOfNodes } from '../../../harness/cluster/zones';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { isReady } from '../../../harness/kubernetes/status';
-import { Broken } from '../../../harness/promises/broken';
+import { Broken } from '../../../harness/guarantees/broken';
 import { Component, CONNECTED, KafkaWorld, PATIENCE_SECONDS } from '../world';
 
 /**

@@ -1,5 +1,5 @@
 // The common part of all experiments with writes: the measurements, and the conditions that must always hold.
-import { Broken } from '../../../harness/promises/broken';
+import { Broken } from '../../../harness/guarantees/broken';
 import { Figures as Measured } from '../../../harness/record';
 import { Reading } from '../reader';
 import { KafkaWorld } from '../world';

@@ -6,7 +6,7 @@ import { Hangs } from '../../../gray-failures/hangs';
 import { Member } from '../../../gray-failures/target';
 import { LocalCluster } from '../../../harness/cluster/cluster';
 import { isReady } from '../../../harness/kubernetes/status';
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { Figures, seconds, secondsSince } from '../../../harness/record';
 import { CLUSTER } from '../declaration';
 import { KAFKA_TARGET, KafkaInstallation } from '../gray-failures';

@@ -2,7 +2,7 @@
 import { LocalCluster } from '../../../harness/cluster/cluster';
 import { zonesOfNodes } from '../../../harness/cluster/zones';
 import { isReady } from '../../../harness/kubernetes/status';
-import { Broken } from '../../../harness/promises/broken';
+import { Broken } from '../../../harness/guarantees/broken';
 import { CLUSTER } from '../declaration';
 import { KafkaWorld, PATIENCE_SECONDS } from '../world';
 

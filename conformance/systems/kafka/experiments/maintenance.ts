@@ -2,7 +2,7 @@
 import { Figures, underLoad } from './experiment';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { isReady } from '../../../harness/kubernetes/status';
-import { Broken } from '../../../harness/promises/broken';
+import { Broken } from '../../../harness/guarantees/broken';
 import { partitions } from '../assignment';
 import { CLUSTER } from '../declaration';
 import { Component, CONNECTED, KafkaWorld, PATIENCE_SECONDS } from '../world';

@@ -3,7 +3,7 @@ import { underLoad } from './experiment';
 import { REQUEST_TIMEOUT_SECONDS } from './maintenance';
 import { denyByDefault } from '../../../harness/kubernetes/policies';
 import { unresolvedByMusl } from '../../../harness/musl-lookup';
-import { Broken, expected } from '../../../harness/promises/broken';
+import { Broken, expected } from '../../../harness/guarantees/broken';
 import { Figures } from '../../../harness/record';
 import { KafkaDeclaration } from '../declaration';
 import { CONNECTED, KafkaWorld } from '../world';

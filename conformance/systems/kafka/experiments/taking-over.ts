@@ -4,7 +4,7 @@ import { REQUEST_TIMEOUT_SECONDS } from './maintenance';
 import { LocalCluster } from '../../../harness/cluster/cluster';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { condition, isReady } from '../../../harness/kubernetes/status';
-import { Broken } from '../../../harness/promises/broken';
+import { Broken } from '../../../harness/guarantees/broken';
 import { CLUSTER, declare } from '../declaration';
 import { releasedChange, releasedCluster } from '../released';
 import { Component, CONNECTED, KafkaWorld, PATIENCE_SECONDS } from '../world';

@@ -6,7 +6,7 @@ import { Kafka } from '../../../advice/kafka-cluster';
 import { installKafka, KAFKA_VERSION } from '../../../advice/kafka-programs';
 import { Machine } from '../../../advice/processes';
 import { Outcome } from '../../../grant-histories/stage';
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { Figures } from '../../../harness/record';
 import { toolsOf } from '../../../images/kafka/tools';
 

@@ -7,7 +7,7 @@ import { aclsOf, Step, TOPICS, User } from './history';
 import { Api, KubeObject } from '../../../harness/kubernetes/api';
 import { namespaceOf, removeAtOnce } from '../../../harness/kubernetes/namespace';
 import { condition } from '../../../harness/kubernetes/status';
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { CLUSTER } from '../declaration';
 import { clientProperties } from '../experiments/client-files';
 import { PATIENCE_SECONDS } from '../world';

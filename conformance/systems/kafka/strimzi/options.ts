@@ -4,8 +4,8 @@ import { PATIENCE_SECONDS, StrimziWorld } from './world';
 import { status } from '../../../harness/commands';
 import { documentedCommands, runCommands } from '../../../harness/documented';
 import { poll } from '../../../harness/poll';
-import { expected } from '../../../harness/promises/broken';
-import { secondApply } from '../../../harness/promises/second-apply';
+import { expected } from '../../../harness/guarantees/broken';
+import { secondApply } from '../../../harness/guarantees/second-apply';
 import { Figures, seconds } from '../../../harness/record';
 
 const RECORDS = 1000;

@@ -1,9 +1,9 @@
 // Negative controls: the same experiments fail with manifests that have an intentional defect, each with the expected
 // error.
 import { LocalCluster } from '../../../harness/cluster/cluster';
-import { mustFailWith } from '../../../harness/promises/must-fail';
+import { mustFailWith } from '../../../harness/guarantees/must-fail';
 import { recorder } from '../../../harness/record';
-import { all, oneAfterTheOther, softPlacement, withoutBudget, withoutGate } from '../broken';
+import { all, oneAfterTheOther, softPlacement, withoutBudget, withoutReadinessProbe } from '../broken';
 import { laggardComesBackFirst, loseOnlyDisks } from '../experiments/crashes';
 import { install, installWithZoneMissing } from '../experiments/installation';
 import { evictTwo, rollWhileBehind } from '../experiments/maintenance';
@@ -40,7 +40,7 @@ afterAll(async () => {
 });
 
 test('brokers without readiness probe, preStop hook and disruption budget do not wait for copies, and are evicted together', async () => {
-  world = new KafkaWorld(cluster.api, { ...THREE, namespace: 'careless' }, all(withoutGate, withoutBudget));
+  world = new KafkaWorld(cluster.api, { ...THREE, namespace: 'careless' }, all(withoutReadinessProbe, withoutBudget));
   await install(world);
   await world.jobDone();
   await mustFail('no-gate', /^behind: another broker went while [1-9]/, () => rollWhileBehind(world!));

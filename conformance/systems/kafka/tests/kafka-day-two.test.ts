@@ -1,8 +1,8 @@
 // Scales a Kafka cluster out and in.
 import { LocalCluster } from '../../../harness/cluster/cluster';
 import { GATES } from '../../../harness/cluster/control-plane';
-import { Broken } from '../../../harness/promises/broken';
-import { mustFailWith } from '../../../harness/promises/must-fail';
+import { Broken } from '../../../harness/guarantees/broken';
+import { mustFailWith } from '../../../harness/guarantees/must-fail';
 import { recorder } from '../../../harness/record';
 import { withoutLifting } from '../broken';
 import { install } from '../experiments/installation';

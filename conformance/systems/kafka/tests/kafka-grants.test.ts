@@ -1,7 +1,7 @@
 // Users and grants change while a password Secret is broken. The variable SEED chooses another history.
 import { checkUnused, clusterOfThisRun, Ground } from '../../../harness/ground';
-import { Broken } from '../../../harness/promises/broken';
-import { mustFailWith } from '../../../harness/promises/must-fail';
+import { Broken } from '../../../harness/guarantees/broken';
+import { mustFailWith } from '../../../harness/guarantees/must-fail';
 import { recorder } from '../../../harness/record';
 import { NAMESPACE, SEED } from '../grants/declaration';
 import { history, Step } from '../grants/history';

@@ -2,7 +2,7 @@
 // test the placement.
 import { LocalCluster } from '../../../harness/cluster/cluster';
 import { addFakeNodes, removeFakeNodes } from '../../../harness/cluster/fake-nodes';
-import { Broken } from '../../../harness/promises/broken';
+import { Broken } from '../../../harness/guarantees/broken';
 import { recorder } from '../../../harness/record';
 import { softPlacement } from '../broken';
 import { placeAmongDozens } from '../experiments/placement';

@@ -4,7 +4,7 @@ import { Access, DENIED, findDifferences, probe } from './probe';
 import { Program } from './programs';
 import { runRepairs } from './repairs';
 import { Logins, ORIGINALS, seed } from './seed';
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { Figures } from '../../../harness/record';
 
 /** Results that show that the seed and the probe work. Without them, two broken probes would be equal. */

@@ -7,7 +7,7 @@ import { LOOPBACK, Outcome } from '../../../grant-histories/stage';
 import { Api, KubeObject } from '../../../harness/kubernetes/api';
 import { condition, isReady } from '../../../harness/kubernetes/status';
 import { poll } from '../../../harness/poll';
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { archiveAll, firstBackup } from '../cloudnative-pg/experiments/backups';
 import { API_VERSION, CloudNativePgWorld, CONTAINER, HEALING_SECONDS } from '../cloudnative-pg/world';
 import { PSQL } from '../witness';

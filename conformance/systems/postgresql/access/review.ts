@@ -5,7 +5,7 @@ import { Backend, DeclaredBackend, ExistingBackend, Importer } from './backend';
 import { install } from './comparison';
 import { DENIED, probe } from './probe';
 import { RELEASED, SHOP } from './programs';
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { Figures } from '../../../harness/record';
 import { same } from '../processes/provider';
 

@@ -14,7 +14,7 @@ import {
 import { describeAccess, describeOldOwnersObjects, dumpSchema, runScript, sameLines } from './state';
 import { LOOPBACK } from '../../../grant-histories/stage';
 import { poll } from '../../../harness/poll';
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { Figures } from '../../../harness/record';
 import { ManagingProgram } from '../processes/declaration';
 import {

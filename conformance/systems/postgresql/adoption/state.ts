@@ -1,7 +1,7 @@
 // Describes a server, so that experiments can compare it before and after a Job.
 import { LEGACY } from './legacy';
 import { LOOPBACK, run } from '../../../grant-histories/stage';
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { installPostgres, Provider, succeeded, VERSIONS } from '../processes/provider';
 
 /** Runs a script with the client programs of the server's version. */

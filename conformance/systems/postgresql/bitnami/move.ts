@@ -6,7 +6,7 @@ import { command } from '../../../harness/artifacts/command';
 import { LocalCluster } from '../../../harness/cluster/cluster';
 import { namespaceOf } from '../../../harness/kubernetes/namespace';
 import { isReady } from '../../../harness/kubernetes/status';
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { Figures, seconds } from '../../../harness/record';
 import { Client, PATIENCE_SECONDS } from '../client';
 import { PSQL } from '../witness';

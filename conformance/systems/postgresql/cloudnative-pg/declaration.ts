@@ -10,7 +10,7 @@ import { addClient, addWitness } from '../witness';
 import {
   CloudNativePg,
   DataStorage,
-  EgressPlan,
+  EgressOptions,
   Failure,
   Metrics,
   Platform,
@@ -70,7 +70,7 @@ export interface Declaration {
   readonly writers?: readonly string[];
   readonly config?: Record<string, string>;
   readonly poolerConfig?: Record<string, string>;
-  readonly egress?: EgressPlan;
+  readonly egress?: EgressOptions;
   readonly walVolume?: boolean;
   /** Whether clients can connect to `EXTERNAL`, also as the superuser. */
   readonly exposed?: boolean;

@@ -15,7 +15,7 @@ import { namespaceOf, removeAtOnce } from '../../../harness/kubernetes/namespace
 import { isReady } from '../../../harness/kubernetes/status';
 import { PLUGIN_IMAGE, SIDECAR_IMAGE } from '../../../images/cloudnative-pg/recipe';
 import { PATIENCE_SECONDS } from '../client';
-import { CertManager, CloudNativePg, EgressPlan, OperatorInstall, Platform } from 'cdk8s-data';
+import { CertManager, CloudNativePg, EgressOptions, OperatorInstall, Platform } from 'cdk8s-data';
 
 const PODS = { apiVersion: 'v1', kind: 'Pod', namespace: OPERATOR_NAMESPACE };
 const CONTROLLER = 'cnpg-controller-manager',
@@ -30,7 +30,7 @@ async function pluginRelease(): Promise<string> {
     .replace(/SIDECAR_IMAGE: \|\n(?: {4}\S+\n)+/, `SIDECAR_IMAGE: ${Buffer.from(SIDECAR_IMAGE).toString('base64')}\n`);
 }
 
-async function manifests(watches: string[], egress?: EgressPlan): Promise<KubeObject[]> {
+async function manifests(watches: string[], egress?: EgressOptions): Promise<KubeObject[]> {
   const scratch = mkdtempSync(join(tmpdir(), 'conformance-vendor-')),
     folder = join(scratch, 'vendor'),
     plugin = join(scratch, 'manifest.yaml');
@@ -73,7 +73,7 @@ export class InstalledCloudNativePg {
 
   public constructor(private readonly api: Api) {}
 
-  public async install(watches: string[], egress?: EgressPlan): Promise<void> {
+  public async install(watches: string[], egress?: EgressOptions): Promise<void> {
     this.objects = await manifests(watches, egress);
     await this.api.applyAll([namespaceOf(OPERATOR_NAMESPACE), ...this.objects]);
     await this.ready();

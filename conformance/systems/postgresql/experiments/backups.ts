@@ -4,7 +4,7 @@ import * as path from 'path';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { condition, isReady } from '../../../harness/kubernetes/status';
 import { installObjectStore } from '../../../harness/object-store';
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { Figures, seconds } from '../../../harness/record';
 import { PATIENCE_SECONDS } from '../client';
 import { PostgresWorld } from '../world';

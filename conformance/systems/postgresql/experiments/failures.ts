@@ -3,7 +3,7 @@ import * as fs from 'fs';
 import * as path from 'path';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { containerId, isReady } from '../../../harness/kubernetes/status';
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { Figures } from '../../../harness/record';
 import { PATIENCE_SECONDS } from '../client';
 import { PostgresWorld, SERVER } from '../world';

@@ -4,7 +4,7 @@ import { replaceCa } from '../../../certificates/replace-ca';
 import { Runbook } from '../../../certificates/runbook';
 import { LocalCluster } from '../../../harness/cluster/cluster';
 import { containerId } from '../../../harness/kubernetes/status';
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { Figures } from '../../../harness/record';
 import { CertificateLogin } from '../certificate-login';
 import { PostgresDeclaration } from '../declaration';

@@ -9,7 +9,7 @@ import { Disk } from '../../../harness/cluster/disks';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { isReady } from '../../../harness/kubernetes/status';
 import { poll } from '../../../harness/poll';
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { Figures } from '../../../harness/record';
 import { PATIENCE_SECONDS } from '../client';
 import { PostgresWorld, SERVER } from '../world';

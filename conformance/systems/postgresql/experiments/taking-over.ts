@@ -3,7 +3,7 @@ import { FIRST_PASSWORD } from './installation';
 import { releasedObjects } from '../../../../test/released/releases';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { installObjectStore } from '../../../harness/object-store';
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { Figures } from '../../../harness/record';
 import { OWN_USER } from '../declaration';
 import { PostgresWorld } from '../world';

@@ -3,7 +3,7 @@ import { heldTableLock, shortTimeouts } from './locks';
 import { PoolerSettings, startPgBouncer } from './pgbouncer';
 import { SHOP, Site } from './site';
 import { LOOPBACK, Outcome, run } from '../../../grant-histories/stage';
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { Figures } from '../../../harness/record';
 import { WITHOUT_TRIGGER } from '../processes/declaration';
 import { ADMIN, failedWith, PASSWORD, same, succeeded } from '../processes/provider';

@@ -4,7 +4,7 @@ import { join } from 'path';
 import { Outcome, Stage } from '../../../grant-histories/stage';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { poll } from '../../../harness/poll';
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { declareManaging, ManagingProgram } from '../processes/declaration';
 import { installPostgres, Provider } from '../processes/provider';
 

@@ -10,7 +10,7 @@ import {
   TRIGGER,
 } from './migrated-tables';
 import { ADMIN, failedWith, Provider, same, succeeded } from './provider';
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { Figures } from '../../../harness/record';
 import { Risk, Rule } from 'cdk8s-data';
 

@@ -2,7 +2,7 @@
 import { countWarnings, fillSource } from './import-access';
 import { Move, refusedWith, SOURCE } from './importing';
 import { same, succeeded } from './provider';
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { Figures } from '../../../harness/record';
 import { startPgBouncer } from '../obstacles/pgbouncer';
 

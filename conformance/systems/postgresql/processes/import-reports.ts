@@ -2,7 +2,7 @@
 import { countWarnings, fillSource, importAll } from './import-access';
 import { Move, refusedWith, SOURCE } from './importing';
 import { succeeded } from './provider';
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { Figures } from '../../../harness/record';
 
 const ITEMS = 'CREATE TABLE items AS SELECT generate_series(1, 3) AS id';

@@ -5,7 +5,7 @@ import { Postgres } from '../../../grant-histories/postgresql';
 import { Outcome, Stage } from '../../../grant-histories/stage';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { poll } from '../../../harness/poll';
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { Figures } from '../../../harness/record';
 
 /** More than the buffers between both servers hold, so that a paused copy also stops the dump. */

@@ -4,7 +4,7 @@ import { Secret } from 'cdk8s-plus-27';
 import { declareManaging, ManagingProgram, WITHOUT_TRIGGER } from './declaration';
 import { ADMIN, ADMIN_SECRET, failedWith, PASSWORD, PASSWORD_SQL, Provider, same, succeeded } from './provider';
 import { poll } from '../../../harness/poll';
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { Figures } from '../../../harness/record';
 
 const SHOP: ManagingProgram = {

@@ -5,7 +5,7 @@ import { startPostgres, UNPRIVILEGED } from '../../../grant-histories/postgresql
 import { LOOPBACK, Outcome, run, Stage } from '../../../grant-histories/stage';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { condaPrefix } from '../../../harness/local-servers';
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 
 /** The oldest and the newest version that the library accepts. */
 export const VERSIONS = ['15.18', '18.6'];

@@ -1,5 +1,5 @@
 // Experiments with the settings, limits, memberships, schemas and extensions of a program. Each runs on all backends.
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { Figures } from '../../../harness/record';
 import { Backend } from '../access/backend';
 import { Program, User } from '../access/programs';

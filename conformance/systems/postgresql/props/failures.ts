@@ -1,6 +1,6 @@
 // Experiments in which the setup Job fails or warns, or creates what an operator would. Each Job ends after one try.
 import { withMart } from './experiments';
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { Figures } from '../../../harness/record';
 import { Backend } from '../access/backend';
 import { Program } from '../access/programs';

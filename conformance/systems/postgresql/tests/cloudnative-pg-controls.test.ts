@@ -1,6 +1,6 @@
 // Negative controls: with the defaults of CloudNativePG instead of the library's settings, the experiments fail.
-import { Broken } from '../../../harness/promises/broken';
-import { mustFailWith } from '../../../harness/promises/must-fail';
+import { Broken } from '../../../harness/guarantees/broken';
+import { mustFailWith } from '../../../harness/guarantees/must-fail';
 import { recorder } from '../../../harness/record';
 import { asynchronous, lateArchive, noQuorum, softPlacement } from '../cloudnative-pg/broken';
 import { ASYNCHRONOUS, CROWDED } from '../cloudnative-pg/declaration';

@@ -1,5 +1,5 @@
 // PostgreSQL at two sites on the real CloudNativePG. Two namespaces with two stores stand for two Kubernetes clusters.
-import { secondApply } from '../../../harness/promises/second-apply';
+import { secondApply } from '../../../harness/guarantees/second-apply';
 import { Figures, recorder } from '../../../harness/record';
 import { OperatorFixture } from '../cloudnative-pg/fixture';
 import { EAST, WEST } from '../cloudnative-pg/sites/declaration';

@@ -1,5 +1,5 @@
 // PostgreSQL on the real CloudNativePG. The witness writes through the pooler during all experiments.
-import { secondApply } from '../../../harness/promises/second-apply';
+import { secondApply } from '../../../harness/guarantees/second-apply';
 import { recorder, seconds } from '../../../harness/record';
 import { COMPLETE, ENLARGED, REDUCED, REVOKED } from '../cloudnative-pg/declaration';
 import { alerts } from '../cloudnative-pg/experiments/alerts';

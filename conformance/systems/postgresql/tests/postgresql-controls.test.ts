@@ -1,8 +1,8 @@
 // Negative controls: the same experiments fail with manifests that have intentional defects, each with the expected
 // error.
 import { LocalCluster } from '../../../harness/cluster/cluster';
-import { Broken } from '../../../harness/promises/broken';
-import { mustFailWith } from '../../../harness/promises/must-fail';
+import { Broken } from '../../../harness/guarantees/broken';
+import { mustFailWith } from '../../../harness/guarantees/must-fail';
 import { recorder } from '../../../harness/record';
 import { DEFECTS } from '../broken';
 import { Backups } from '../experiments/backups';

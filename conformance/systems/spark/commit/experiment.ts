@@ -2,7 +2,7 @@
 import * as fs from 'fs';
 import * as path from 'path';
 import { declareLabels, FOLDER, RUN } from './declaration';
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { Figures } from '../../../harness/record';
 import { BatchWorld } from '../batch-world';
 import { JOB } from '../declaration';

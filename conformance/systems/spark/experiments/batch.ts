@@ -2,7 +2,7 @@
 // measurements.
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { condition } from '../../../harness/kubernetes/status';
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { Figures, secondsSince } from '../../../harness/record';
 import { BatchWorld } from '../batch-world';
 import { RUNS } from '../declaration';

@@ -1,5 +1,5 @@
 // Asks the API server what the ServiceAccounts of Spark's pods may do.
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { Figures } from '../../../harness/record';
 import { BatchWorld } from '../batch-world';
 import { JOB } from '../declaration';

@@ -1,5 +1,5 @@
 // The experiments with a stream processor. A client writes all the time, and each experiment checks the whole sink.
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { Figures, secondsSince } from '../../../harness/record';
 import { CHANGED_STREAM, STREAM } from '../declaration';
 import { markOutOfService, withoutNode } from '../nodes';

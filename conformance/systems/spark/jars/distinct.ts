@@ -4,7 +4,7 @@ import * as path from 'path';
 import { declareDistinct, PROCESSOR } from './declaration';
 import { scrape, servesAlerts } from './metrics';
 import { KubeObject } from '../../../harness/kubernetes/api';
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { Figures, secondsSince } from '../../../harness/record';
 import { SparkWorld } from '../world';
 

@@ -6,7 +6,7 @@ import { startHistoryServer, stopHistoryServer } from './history-server';
 import { scrape, servesAlerts } from './metrics';
 import { volumeFolder } from '../../../harness/cluster/volumes';
 import { KubeObject } from '../../../harness/kubernetes/api';
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { Figures, secondsSince } from '../../../harness/record';
 import { BatchWorld, expectKnownResult } from '../batch-world';
 import { JOB } from '../declaration';

@@ -1,8 +1,8 @@
 // A streaming query of Spark between two Kafka topics continues from its checkpoint, and counts each record once.
 import { LocalCluster } from '../../../harness/cluster/cluster';
-import { Broken } from '../../../harness/promises/broken';
-import { mustFailWith } from '../../../harness/promises/must-fail';
-import { onlyGrantedPodsConnect } from '../../../harness/promises/stranger';
+import { Broken } from '../../../harness/guarantees/broken';
+import { mustFailWith } from '../../../harness/guarantees/must-fail';
+import { onlyGrantedPodsConnect } from '../../../harness/guarantees/stranger';
 import { recorder } from '../../../harness/record';
 import { PROCESSOR, STREAM } from '../declaration';
 import { change, install, killDriver, killExecutors, loseDriverNode } from '../experiments/stream';

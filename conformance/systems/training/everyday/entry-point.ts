@@ -3,7 +3,7 @@ import * as fs from 'fs';
 import * as path from 'path';
 import { Duration, Size } from 'cdk8s';
 import { volumeFolder } from '../../../harness/cluster/volumes';
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { Figures, seconds } from '../../../harness/record';
 import { TORCHRUN_IMAGE } from '../../../images/torchrun/recipe';
 import { AT } from '../../../images/trainers';

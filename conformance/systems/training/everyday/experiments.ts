@@ -3,7 +3,7 @@ import { ADAPTER, EVALUATION, FABRIC_LABEL, RATES, REPORT, SPOT_LABEL } from './
 import { hasEnded, Jobs } from './jobs';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { condition } from '../../../harness/kubernetes/status';
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { Figures, seconds } from '../../../harness/record';
 import { JOB, LOSS, STEPS } from '../declared';
 import { interrupt } from '../experiments';

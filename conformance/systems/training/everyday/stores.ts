@@ -4,7 +4,7 @@ import { EVALUATION } from './declared';
 import { Jobs } from './jobs';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { condition } from '../../../harness/kubernetes/status';
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { Figures, seconds } from '../../../harness/record';
 import { JAX_IMAGE } from '../../../images/jax/recipe';
 import { AT } from '../../../images/trainers';

@@ -2,7 +2,7 @@
 // error.
 import { hasEnded, Jobs } from './jobs';
 import { KubeObject } from '../../../harness/kubernetes/api';
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { Figures, seconds } from '../../../harness/record';
 import { JOB } from '../declared';
 import { PATIENCE_SECONDS, TrainingWorld } from '../world';

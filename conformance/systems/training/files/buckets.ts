@@ -6,7 +6,7 @@ import { FilesWorld } from './experiments';
 import { LocalCluster } from '../../../harness/cluster/cluster';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { installObjectStore, storeIn } from '../../../harness/object-store';
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { Figures, secondsSince } from '../../../harness/record';
 import { PLAIN_PYTORCH_IMAGE } from '../../../images/plain-pytorch/recipe';
 import { Checkpoints, Jax, Platform, Risk, Rule, TrainingFiles, TrainingJob, TrainingJobProps } from 'cdk8s-data';

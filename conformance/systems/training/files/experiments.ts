@@ -9,7 +9,7 @@ import { Api, KubeObject } from '../../../harness/kubernetes/api';
 import { namespaceOf, removeAtOnce } from '../../../harness/kubernetes/namespace';
 import { condition } from '../../../harness/kubernetes/status';
 import { poll } from '../../../harness/poll';
-import { Broken, expected } from '../../../harness/promises/broken';
+import { Broken, expected } from '../../../harness/guarantees/broken';
 import { Figures, seconds, secondsSince } from '../../../harness/record';
 
 const PATIENCE_SECONDS = 300;

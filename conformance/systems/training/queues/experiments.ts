@@ -1,7 +1,7 @@
 // The experiments with a job in a queue. Each returns its measurements, or throws an error.
 import { QUEUES, urgent } from './declared';
 import { FluxWorld, QueuedWorld } from './world';
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { Figures, seconds } from '../../../harness/record';
 import { PATIENCE_SECONDS } from '../world';
 

@@ -9,7 +9,7 @@ import { LocalCluster } from '../../../harness/cluster/cluster';
 import { FLUX_NAMESPACE } from '../../../harness/cluster/flux';
 import { KubeObject, Selection } from '../../../harness/kubernetes/api';
 import { namespaceOf } from '../../../harness/kubernetes/namespace';
-import { expected } from '../../../harness/promises/broken';
+import { expected } from '../../../harness/guarantees/broken';
 import { JOB, propsOf } from '../declared';
 import { PATIENCE_SECONDS, TrainingWorld } from '../world';
 import { GitOpsLayout, GitOpsTool, TrainingJob } from 'cdk8s-data';

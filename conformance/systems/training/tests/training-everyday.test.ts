@@ -2,9 +2,9 @@
 import { LocalCluster } from '../../../harness/cluster/cluster';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { namespaceOf } from '../../../harness/kubernetes/namespace';
-import { Broken } from '../../../harness/promises/broken';
-import { Defect } from '../../../harness/promises/defect';
-import { mustFailWith } from '../../../harness/promises/must-fail';
+import { Broken } from '../../../harness/guarantees/broken';
+import { Defect } from '../../../harness/guarantees/defect';
+import { mustFailWith } from '../../../harness/guarantees/must-fail';
 import { recorder } from '../../../harness/record';
 import { TrainingDeclaration } from '../declared';
 import { alertsFire } from '../everyday/alerts';

@@ -1,7 +1,7 @@
 // Training jobs with an operator reach the same final loss with and without failures.
 import { LocalCluster } from '../../../harness/cluster/cluster';
-import { Broken } from '../../../harness/promises/broken';
-import { mustFailWith } from '../../../harness/promises/must-fail';
+import { Broken } from '../../../harness/guarantees/broken';
+import { mustFailWith } from '../../../harness/guarantees/must-fail';
 import { recorder } from '../../../harness/record';
 import {
   JOB_SET,

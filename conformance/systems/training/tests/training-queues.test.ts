@@ -3,8 +3,8 @@ import { LocalCluster } from '../../../harness/cluster/cluster';
 import { FLUX_NAMESPACE } from '../../../harness/cluster/flux';
 import { namespaceOf } from '../../../harness/kubernetes/namespace';
 import { poll } from '../../../harness/poll';
-import { Broken } from '../../../harness/promises/broken';
-import { mustFailWith } from '../../../harness/promises/must-fail';
+import { Broken } from '../../../harness/guarantees/broken';
+import { mustFailWith } from '../../../harness/guarantees/must-fail';
 import { recorder, seconds } from '../../../harness/record';
 import { InstalledRelease } from '../operators';
 import {

@@ -10,7 +10,7 @@ export const AVAILABILITY_PAUSE: RuleDefinition = {
     'By definition of the guarantee; seen for example in Flink, Task Failure Recovery: ' +
     'https://nightlies.apache.org/flink/flink-docs-stable/docs/ops/state/task_failure_recovery/ (a lost task restarts its region from the last checkpoint)',
   check: (plan) =>
-    plan.promise.servesDuringMaintenance
+    plan.guarantees.servesDuringMaintenance
       ? plan.groups.filter(pausesOnPodLoss).map((group) => ({
           problem: `the work of the ${describeGroupPods(plan, group)} ${group.lossOfOne === LossEffect.START_OVER ? 'restarts from its last checkpoint' : 'pauses'} whenever one pod restarts`,
         }))

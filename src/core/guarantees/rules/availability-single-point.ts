@@ -14,7 +14,7 @@ export const AVAILABILITY_SINGLE_POINT: RuleDefinition = {
     'Kubernetes, Force Delete StatefulSet Pods: https://kubernetes.io/docs/tasks/run-application/force-delete-stateful-set-pod/ ' +
     '(a pod on a lost node is not replaced until someone confirms that the node is gone)',
   check: (plan) => {
-    if (plan.promise.survives === Failure.NONE && !plan.promise.servesDuringMaintenance) {
+    if (plan.guarantees.survives === Failure.NONE && !plan.guarantees.servesDuringMaintenance) {
       return [];
     }
     return plan.groups
@@ -39,7 +39,7 @@ function findSinglePointOfFailure(plan: WorkloadPlan, group: GroupPlan): RuleVio
     };
   }
   // With other values of survives, replication/copies and quorum/majority do this calculation.
-  if (plan.promise.survives === Failure.NONE && replicatesData(group) && group.copies <= group.servesWith) {
+  if (plan.guarantees.survives === Failure.NONE && replicatesData(group) && group.copies <= group.servesWith) {
     return {
       problem: `the ${describeGroupPods(plan, group)} keep ${formatCount(group.copies, 'copy', 'copies')} of the data and need ${group.servesWith} to serve, so none of them can restart`,
       group,

@@ -48,7 +48,7 @@ function validateCheckpoints(plan: WorkloadPlan, group: GroupPlan): RuleViolatio
  */
 function mayStartOver(plan: WorkloadPlan, group: GroupPlan): boolean {
   const hasAccelerators = componentsOf(plan, group).some(
-    ({ resources }) => Object.keys(resources.devices ?? {}).length > 0,
+    ({ resources }) => Object.keys(resources.extendedResources ?? {}).length > 0,
   );
-  return plan.promise.survives === Failure.NONE && countGroupMembers(plan, group) === 1 && !hasAccelerators;
+  return plan.guarantees.survives === Failure.NONE && countGroupMembers(plan, group) === 1 && !hasAccelerators;
 }

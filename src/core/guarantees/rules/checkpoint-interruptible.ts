@@ -52,11 +52,11 @@ function losesWorkOnInterruption({ lossOfOne, progress, holdsState }: GroupPlan)
  */
 function validateLastCheckpointTime(
   { platform, interruptible }: SitePlan,
-  { name, farewell }: ComponentPlan,
+  { name, termination }: ComponentPlan,
   group: GroupPlan,
 ): RuleViolation[] {
   const { noticeSeconds = Infinity } = interruptible ?? {};
-  const { stopSeconds = 0, killedAfterSeconds = Infinity } = farewell ?? {};
+  const { stopSeconds = 0, killedAfterSeconds = Infinity } = termination ?? {};
   const availableSeconds = Math.min(noticeSeconds, killedAfterSeconds);
   if (stopSeconds <= availableSeconds || !makesLastCheckpoint(group)) return [];
   const limit =

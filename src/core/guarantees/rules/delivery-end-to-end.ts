@@ -15,7 +15,7 @@ export const DELIVERY_END_TO_END: RuleDefinition = {
     'https://nightlies.apache.org/flink/flink-docs-stable/docs/connectors/datastream/kafka/#fault-tolerance (a transaction that times out is lost data, so its timeout must exceed the longest checkpoint and the longest restart; ' +
     'the broker refuses a timeout above transaction.max.timeout.ms)',
   check: (plan) =>
-    plan.promise.delivery === undefined
+    plan.guarantees.delivery === undefined
       ? []
       : [
           validateUpstreams,
@@ -40,7 +40,7 @@ function validateUpstreams(plan: WorkloadPlan): RuleViolation[] {
           },
         ]
       : []),
-    ...(upstream?.repeats && plan.promise.delivery === Delivery.EXACTLY_ONCE
+    ...(upstream?.repeats && plan.guarantees.delivery === Delivery.EXACTLY_ONCE
       ? [
           {
             problem: `${upstream.name} can write records twice into the source ${name}`,
@@ -76,7 +76,7 @@ function validateCheckpoints(plan: WorkloadPlan): RuleViolation[] {
   if (findSlowestCheckpoints(plan) !== undefined) return [];
   return [
     {
-      problem: `${formatEnumConstant('Delivery', plan.promise.delivery!)} needs checkpoints in an object store or on a shared volume, but none are stored there`,
+      problem: `${formatEnumConstant('Delivery', plan.guarantees.delivery!)} needs checkpoints in an object store or on a shared volume, but none are stored there`,
       inProps: [suggestState(plan.site)],
     },
   ];
@@ -115,7 +115,7 @@ function maxOpenTransactionSeconds({ every, takes, resumes }: CheckpointTiming):
 }
 
 function validateExactlyOnceSinks(plan: WorkloadPlan): RuleViolation[] {
-  if (plan.promise.delivery !== Delivery.EXACTLY_ONCE) return [];
+  if (plan.guarantees.delivery !== Delivery.EXACTLY_ONCE) return [];
   const sinks = flowsInDirection(plan, FlowDirection.OUT);
   if (sinks.length === 0) {
     return [

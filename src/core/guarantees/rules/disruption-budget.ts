@@ -16,34 +16,34 @@ export const DISRUPTION_BUDGET: RuleDefinition = {
     "(a pod in two PDBs can't be evicted: 500; a pod in none always can)",
   check: (plan) => [
     ...validateDrainsComplete(plan),
-    ...(plan.promise.servesDuringMaintenance ? [...validateBudgetsExist(plan), ...validateEvictionLimits(plan)] : []),
+    ...(plan.guarantees.servesDuringMaintenance ? [...validatePdbsExist(plan), ...validateEvictionLimits(plan)] : []),
   ],
 };
 
-function budgetsOfComponent(plan: WorkloadPlan, component: string) {
-  return plan.budgets.filter((budget) => budget.components.includes(component));
+function pdbsOfComponent(plan: WorkloadPlan, component: string) {
+  return plan.pdbs.filter((pdb) => pdb.components.includes(component));
 }
 
 function validateDrainsComplete(plan: WorkloadPlan): RuleViolation[] {
-  const withoutEvictions = plan.budgets
-    .filter((budget) => budget.maxUnavailable < 1)
-    .map((budget) => ({
-      problem: `the PodDisruptionBudget (PDB) of the ${budget.components.join(' and ')} pods allows ${budget.maxUnavailable} evictions, so node drains never complete`,
+  const withoutEvictions = plan.pdbs
+    .filter((pdb) => pdb.maxUnavailable < 1)
+    .map((pdb) => ({
+      problem: `the PodDisruptionBudget (PDB) of the ${pdb.components.join(' and ')} pods allows ${pdb.maxUnavailable} evictions, so node drains never complete`,
       ...suggestMaxUnavailable(1),
     }));
-  const inSeveralBudgets = plan.components
-    .filter((c) => budgetsOfComponent(plan, c.name).length > 1)
+  const inSeveralPdbs = plan.components
+    .filter((c) => pdbsOfComponent(plan, c.name).length > 1)
     .map((component) => ({
-      problem: `the ${component.name} pods are in ${budgetsOfComponent(plan, component.name).length} PodDisruptionBudgets (PDBs), so they can't be evicted`,
+      problem: `the ${component.name} pods are in ${pdbsOfComponent(plan, component.name).length} PodDisruptionBudgets (PDBs), so they can't be evicted`,
     }));
-  return [...withoutEvictions, ...inSeveralBudgets];
+  return [...withoutEvictions, ...inSeveralPdbs];
 }
 
 /** Reports components without a PDB: drains may evict all of their pods at once. */
-function validateBudgetsExist(plan: WorkloadPlan): RuleViolation[] {
-  const needingBudget = new Set(redundantGroups(plan).flatMap((group) => componentsOf(plan, group)));
-  return [...needingBudget]
-    .filter((component) => budgetsOfComponent(plan, component.name).length === 0)
+function validatePdbsExist(plan: WorkloadPlan): RuleViolation[] {
+  const needingPdb = new Set(redundantGroups(plan).flatMap((group) => componentsOf(plan, group)));
+  return [...needingPdb]
+    .filter((component) => pdbsOfComponent(plan, component.name).length === 0)
     .map((component) => ({
       problem: `the ${component.name} pods have no PodDisruptionBudget (PDB), so drains may evict all ${component.replicas} pods at once`,
       inPlan: [fix`add a PDB for ${component.name} with maxUnavailable: 1`],
@@ -53,7 +53,7 @@ function validateBudgetsExist(plan: WorkloadPlan): RuleViolation[] {
 function validateEvictionLimits(plan: WorkloadPlan): RuleViolation[] {
   return redundantGroups(plan).flatMap((group) => {
     // Pods in two PDBs can't be evicted. validateDrainsComplete() reports them.
-    if (group.components.some((name) => budgetsOfComponent(plan, name).length > 1)) {
+    if (group.components.some((name) => pdbsOfComponent(plan, name).length > 1)) {
       return [];
     }
     const allowed = maxConcurrentEvictions(plan, group);
@@ -64,19 +64,19 @@ function validateEvictionLimits(plan: WorkloadPlan): RuleViolation[] {
     return [
       {
         problem:
-          `drains may evict ${formatCount(allowed, 'pod')} at once (${describeBudgets(plan, group)}), ` +
+          `drains may evict ${formatCount(allowed, 'pod')} at once (${describePdbs(plan, group)}), ` +
           `which leaves ${left} of ${totalCopies(plan, group)} ${replicatesData(group) ? 'copies' : 'pods'}, but serving needs ${copiesNeededToServe(group)}`,
-        ...suggestTighterBudget(plan, group),
+        ...suggestTighterPdb(plan, group),
       },
     ];
   });
 }
 
-function suggestTighterBudget(plan: WorkloadPlan, group: GroupPlan): Partial<RuleViolation> {
+function suggestTighterPdb(plan: WorkloadPlan, group: GroupPlan): Partial<RuleViolation> {
   const spare = totalCopies(plan, group) - copiesNeededToServe(group);
-  const budgets = budgetsOfGroup(plan, group);
+  const pdbs = pdbsOfGroup(plan, group);
   if (spare < 1) return { inProps: fixesOfHint(group.moreBy), group };
-  return budgets.length > 1
+  return pdbs.length > 1
     ? { inPlan: [fix`count ${group.components.join(' and ')} in one PDB with maxUnavailable: ${spare}`] }
     : suggestMaxUnavailable(spare);
 }
@@ -86,8 +86,8 @@ function suggestMaxUnavailable(pods: number): Partial<RuleViolation> {
   return { inPlan: fixes, inPatch: fixes };
 }
 
-function budgetsOfGroup(plan: WorkloadPlan, group: GroupPlan) {
-  return plan.budgets.filter((budget) => budget.components.some((name) => group.components.includes(name)));
+function pdbsOfGroup(plan: WorkloadPlan, group: GroupPlan) {
+  return plan.pdbs.filter((pdb) => pdb.components.some((name) => group.components.includes(name)));
 }
 
 /**
@@ -95,11 +95,11 @@ function budgetsOfGroup(plan: WorkloadPlan, group: GroupPlan) {
  * hit this group.
  */
 function maxConcurrentEvictions(plan: WorkloadPlan, group: GroupPlan): number {
-  return budgetsOfGroup(plan, group).reduce((sum, budget) => {
+  return pdbsOfGroup(plan, group).reduce((sum, pdb) => {
     const pods = componentsOf(plan, group)
-      .filter((c) => budget.components.includes(c.name))
+      .filter((c) => pdb.components.includes(c.name))
       .reduce((n, c) => n + c.replicas, 0);
-    return sum + Math.min(pods, budget.maxUnavailable);
+    return sum + Math.min(pods, pdb.maxUnavailable);
   }, 0);
 }
 
@@ -115,8 +115,8 @@ function copiesNeededToServe(group: GroupPlan): number {
   return replicatesData(group) ? group.servesWith : 1;
 }
 
-function describeBudgets(plan: WorkloadPlan, group: GroupPlan): string {
-  return budgetsOfGroup(plan, group)
-    .map((budget) => `${budget.maxUnavailable} of ${budget.components.join(', ')}`)
+function describePdbs(plan: WorkloadPlan, group: GroupPlan): string {
+  return pdbsOfGroup(plan, group)
+    .map((pdb) => `${pdb.maxUnavailable} of ${pdb.components.join(', ')}`)
     .join(' + ');
 }

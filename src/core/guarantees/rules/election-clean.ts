@@ -9,7 +9,7 @@ export const ELECTION_CLEAN: RuleDefinition = {
     'Kafka, Topic Configs, unclean.leader.election.enable: https://kafka.apache.org/42/configuration/topic-configs/ ' +
     '("doing so may result in data loss"); Raft, section 5.4.1, Election restriction: https://raft.github.io/raft.pdf',
   check: (plan) =>
-    plan.promise.keepsAcknowledgedWrites
+    plan.guarantees.keepsAcknowledgedWrites
       ? plan.groups
           .filter((group) => group.holdsState && group.electsStale)
           .map((group) => ({

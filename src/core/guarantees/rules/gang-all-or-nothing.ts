@@ -12,7 +12,7 @@ export const GANG_ALL_OR_NOTHING: RuleDefinition = {
     '(two Jobs whose Pods all need to run at once may deadlock on the same resources)',
   check: (plan) =>
     plan.groups
-      .filter((group) => isGang(plan, group) && group.startedTogetherBy === undefined)
+      .filter((group) => isGang(plan, group) && group.gangScheduler === undefined)
       .map((group) => ({
         problem: `the ${countGroupMembers(plan, group)} ${describeGroupPods(plan, group)} can only work together, but no queue or scheduler starts all of them or none`,
         inPlan: [fix`start them with a queue or a gang scheduler, and name it in startedTogetherBy`],

@@ -18,7 +18,7 @@ export const PLACEMENT_DOMAINS: RuleDefinition = {
     '(skew counts only eligible domains, so on one node all members land together at skew 0; a soft constraint is a preference); ' +
     'Kubernetes, Inter-pod affinity and anti-affinity: https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/',
   check: (plan) => {
-    const { survives } = plan.promise;
+    const { survives } = plan.guarantees;
     const findings = [...validatePermittedZones(plan), ...validatePermittedNodes(plan)];
     if (survives !== Failure.NONE) {
       for (const { component, maxPerNode } of requiredPlacementLimits(plan)) {
@@ -161,7 +161,7 @@ function validateZonePlacement(plan: WorkloadPlan): RuleViolation[] {
 }
 
 function describeWeakPlacement(component: ComponentPlan, over: Domain): string {
-  const soft = (component.placement ?? []).some((p) => p.over === over && !p.hard);
+  const soft = (component.placement ?? []).some((p) => p.domain === over && !p.required);
   const cap = hardPlacementLimit(component, over);
   const name = over === Domain.ZONE ? 'zone' : 'node';
   const together = `${component.name} pods may run ${over === Domain.ZONE ? 'in one zone' : 'on one node'} and fail together`;

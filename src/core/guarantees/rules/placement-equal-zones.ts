@@ -14,7 +14,7 @@ export const PLACEMENT_EQUAL_ZONES: RuleDefinition = {
     '("Racks with fewer brokers will get more replicas [...] it is sensible to configure an equal number of brokers per rack")',
   check: (plan) => {
     const zones = plan.site.zones.length;
-    if (plan.promise.survives !== Failure.ZONE || zones < 2) {
+    if (plan.guarantees.survives !== Failure.ZONE || zones < 2) {
       return [];
     }
     const spread = redundantGroups(plan).filter((group) => group.spreadOver === Domain.ZONE);

@@ -13,7 +13,7 @@ export const QUORUM_DEDICATED: RuleDefinition = {
     '("Combined mode is not recommended in critical deployment environments"). ' +
     "Groups that vote on each piece of data may share pods, because their systems don't offer separate voters.",
   check: (plan) =>
-    plan.promise.survives === Failure.NONE
+    plan.guarantees.survives === Failure.NONE
       ? []
       : plan.groups
           .filter((group) => group.votes)

@@ -30,7 +30,7 @@ function validateQuorumIsMajority(plan: WorkloadPlan): RuleViolation[] {
 }
 
 function validateMajoritySurvives(plan: WorkloadPlan): RuleViolation[] {
-  const survives = plan.promise.survives;
+  const survives = plan.guarantees.survives;
   // With fewer than two known zones placement/domains reports the problem.
   if (survives === Failure.NONE || (survives === Failure.ZONE && plan.site.zones.length < 2)) {
     return [];

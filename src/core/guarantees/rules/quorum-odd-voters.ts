@@ -9,7 +9,7 @@ export const QUORUM_ODD_VOTERS: RuleDefinition = {
     'If the workload must survive a failure or serve during maintenance, the number of voters is odd. One more voter would raise the majority, but not the number of failures that the group tolerates.',
   source: 'etcd, FAQ, "Why an odd number of cluster members?": https://etcd.io/docs/latest/faq/',
   check: (plan) =>
-    plan.promise.survives === Failure.NONE && !plan.promise.servesDuringMaintenance
+    plan.guarantees.survives === Failure.NONE && !plan.guarantees.servesDuringMaintenance
       ? []
       : plan.groups
           .filter((group) => group.votes && group.copies % 2 === 0)

@@ -1,5 +1,5 @@
 import { RuleViolation, RuleDefinition } from './rule-definition';
-import { BackupPlan, PromisePlan, WorkloadPlan } from '../../plan';
+import { BackupPlan, GuaranteeFacts, WorkloadPlan } from '../../plan';
 import { allOf, Fix } from '../fix';
 import { durableCheckpointIntervals } from '../groups';
 import { suggestCheckpointEvery, suggestProgress, suggestState, USUAL_CHECKPOINT_SECONDS } from '../words';
@@ -13,15 +13,15 @@ export const RECOVERY_PROVIDED: RuleDefinition = {
     'Those need a backup or a mirror elsewhere.',
   check: (plan) =>
     plan.backup
-      ? validateBackupObjectives(plan.promise, plan.backup)
+      ? validateBackupObjectives(plan.guarantees, plan.backup)
       : [
           ...validateRecoveryPoint(plan),
-          ...missingBackupFindings('recoveryTime', 'RTO', plan.promise.recoveryTimeSeconds),
+          ...missingBackupFindings('recoveryTime', 'RTO', plan.guarantees.recoveryTimeSeconds),
         ],
 };
 
 function validateBackupObjectives(
-  { recoveryPointSeconds = Infinity, recoveryTimeSeconds = Infinity }: PromisePlan,
+  { recoveryPointSeconds = Infinity, recoveryTimeSeconds = Infinity }: GuaranteeFacts,
   backup: BackupPlan,
 ): RuleViolation[] {
   return [
@@ -43,7 +43,7 @@ function validateBackupObjectives(
 }
 
 function validateRecoveryPoint(plan: WorkloadPlan): RuleViolation[] {
-  const rpoSeconds = plan.promise.recoveryPointSeconds;
+  const rpoSeconds = plan.guarantees.recoveryPointSeconds;
   const intervals = durableCheckpointIntervals(plan);
   if (rpoSeconds === undefined) return [];
   // Checkpoints are at least one second apart.

@@ -12,7 +12,7 @@ export const REPLICATION_ACKNOWLEDGED_COPIES: RuleDefinition = {
     '("with this ISR model and f+1 replicas, a Kafka topic can tolerate f failures without losing committed messages"); ' +
     'PostgreSQL, Synchronous Replication: https://www.postgresql.org/docs/current/warm-standby.html#SYNCHRONOUS-REPLICATION',
   check: (plan) =>
-    plan.promise.keepsAcknowledgedWrites
+    plan.guarantees.keepsAcknowledgedWrites
       ? plan.groups.flatMap((group) => {
           const { acknowledgedBy, copies } = group;
           if (!group.holdsState || acknowledgedBy === undefined) {
@@ -26,7 +26,7 @@ export const REPLICATION_ACKNOWLEDGED_COPIES: RuleDefinition = {
               },
             ];
           }
-          const lost = maxCopiesLost(plan, group, plan.promise.survives);
+          const lost = maxCopiesLost(plan, group, plan.guarantees.survives);
           if (acknowledgedBy > lost) {
             return [];
           }
@@ -34,7 +34,7 @@ export const REPLICATION_ACKNOWLEDGED_COPIES: RuleDefinition = {
             {
               problem:
                 `a write is acknowledged when it is on ${acknowledgedBy} ${describeGroupPods(plan, group, acknowledgedBy === 1 ? 'pod' : 'pods')}, ` +
-                `so the loss of ${lost === 0 ? 'a pod' : describeLostDomain(plan.promise.survives)} can destroy it`,
+                `so the loss of ${lost === 0 ? 'a pod' : describeLostDomain(plan.guarantees.survives)} can destroy it`,
               inProps: fixesOfHint(group.moreBy),
               group,
             },

@@ -27,7 +27,7 @@ function validateMemberCount(plan: WorkloadPlan) {
 }
 
 function validateRemainingCopies(plan: WorkloadPlan) {
-  const survives = plan.promise.survives;
+  const survives = plan.guarantees.survives;
   return redundantGroups(plan)
     .filter((group) => replicatesData(group) && !group.votes)
     .filter((group) => copiesAfterFailure(plan, group) < group.servesWith)
@@ -43,5 +43,5 @@ function validateRemainingCopies(plan: WorkloadPlan) {
 }
 
 function copiesAfterFailure(plan: WorkloadPlan, group: GroupPlan): number {
-  return group.copies - maxCopiesLost(plan, group, plan.promise.survives);
+  return group.copies - maxCopiesLost(plan, group, plan.guarantees.survives);
 }

@@ -16,18 +16,18 @@ export const SHUTDOWN_DRAIN_LIMIT: RuleDefinition = {
     if (limit === undefined) {
       return [];
     }
-    const longestGrace = Math.max(...plan.components.map(({ farewell }) => farewell?.graceSeconds ?? 0));
+    const longestGrace = Math.max(...plan.components.map(({ termination }) => termination?.gracePeriodSeconds ?? 0));
     return plan.components.flatMap((component) => {
-      const grace = component.farewell?.graceSeconds;
+      const grace = component.termination?.gracePeriodSeconds;
       if (grace === undefined || grace <= limit) {
         return [];
       }
       const checkpointsOnStop = groupsOf(plan, component).some(makesLastCheckpoint);
-      if (!checkpointsOnStop && !plan.promise.servesDuringMaintenance) {
+      if (!checkpointsOnStop && !plan.guarantees.servesDuringMaintenance) {
         return [];
       }
-      const { waitSeconds, stopSeconds } = component.farewell!;
-      const shorterGrace = waitSeconds + stopSeconds <= limit ? [suggestGracePeriod(limit)] : [];
+      const { preStopSeconds, stopSeconds } = component.termination!;
+      const shorterGrace = preStopSeconds + stopSeconds <= limit ? [suggestGracePeriod(limit)] : [];
       const checkpointSeconds = stopSeconds - (grace - limit);
       return [
         {

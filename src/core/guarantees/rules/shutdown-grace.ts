@@ -9,17 +9,17 @@ export const SHUTDOWN_GRACE: RuleDefinition = {
     '(the preStop hook runs within the grace period)',
   check: (plan) =>
     plan.components.flatMap((component) => {
-      if (!component.farewell) {
+      if (!component.termination) {
         return [];
       }
-      const { waitSeconds, stopSeconds, graceSeconds } = component.farewell;
-      if (graceSeconds >= waitSeconds + stopSeconds) {
+      const { preStopSeconds, stopSeconds, gracePeriodSeconds } = component.termination;
+      if (gracePeriodSeconds >= preStopSeconds + stopSeconds) {
         return [];
       }
-      const longerGrace = [suggestGracePeriod(waitSeconds + stopSeconds)];
+      const longerGrace = [suggestGracePeriod(preStopSeconds + stopSeconds)];
       return [
         {
-          problem: `the ${component.name} pods have a grace period of ${graceSeconds} s, but need ${waitSeconds} s for the preStop hook and ${stopSeconds} s for the shutdown`,
+          problem: `the ${component.name} pods have a grace period of ${gracePeriodSeconds} s, but need ${preStopSeconds} s for the preStop hook and ${stopSeconds} s for the shutdown`,
           inPlan: longerGrace,
           inPatch: longerGrace,
         },

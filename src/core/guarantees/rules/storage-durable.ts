@@ -1,5 +1,5 @@
 import { RuleViolation, RuleDefinition } from './rule-definition';
-import { ComponentLife, ComponentPlan } from '../../plan';
+import { ComponentKind, ComponentPlan } from '../../plan';
 import { fix } from '../fix';
 import { groupsOf } from '../groups';
 
@@ -12,21 +12,21 @@ export const STORAGE_DURABLE: RuleDefinition = {
     'Kubernetes, StatefulSets, PersistentVolumeClaim retention: ' +
     'https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#persistentvolumeclaim-retention',
   check: (plan) =>
-    plan.promise.keepsAcknowledgedWrites
+    plan.guarantees.keepsAcknowledgedWrites
       ? plan.components.filter((c) => groupsOf(plan, c).some((group) => group.holdsState)).flatMap(validateVolumes)
       : [],
 };
 
 function validateVolumes(component: ComponentPlan): RuleViolation[] {
-  if (component.life !== ComponentLife.MEMBER) {
+  if (component.kind !== ComponentKind.STATEFUL_SET) {
     return [
       {
-        problem: `the ${component.name} pods store data, but ${component.life} pods can't have persistent volumes`,
-        inPlan: [fix`use ComponentLife.MEMBER and a durable volume for ${component.name}`],
+        problem: `the ${component.name} pods store data, but ${component.kind} pods can't have persistent volumes`,
+        inPlan: [fix`use ComponentKind.STATEFUL_SET and a durable volume for ${component.name}`],
       },
     ];
   }
-  const durable = (component.volumes ?? []).filter((volume) => volume.durable);
+  const durable = (component.volumes ?? []).filter((volume) => volume.persistent);
   if (durable.length === 0) {
     return [
       {

@@ -64,12 +64,12 @@ function findUnsupportedAccessMode(
 }
 
 function claimUsage(plan: WorkloadPlan, claim: ClaimPlan): { pods: number; writers: string[]; onOneNode: boolean } {
-  const mounting = plan.components.filter(({ shared }) => shared?.some((volume) => volume.claim === claim.name));
+  const mounting = plan.components.filter(({ shared }) => shared?.some((volume) => volume.claimName === claim.name));
   return {
     pods: mounting.reduce((sum, { replicas }) => sum + replicas, 0),
     onOneNode: mounting.every(({ name }) => plan.onOneNode?.includes(name)),
     writers: mounting
-      .filter(({ shared }) => shared!.some((volume) => volume.claim === claim.name && !volume.readOnly))
+      .filter(({ shared }) => shared!.some((volume) => volume.claimName === claim.name && !volume.readOnly))
       .map(({ name }) => name),
   };
 }

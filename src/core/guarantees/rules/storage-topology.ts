@@ -14,10 +14,10 @@ export const STORAGE_TOPOLOGY: RuleDefinition = {
     plan.site.volumesFollowPods
       ? []
       : plan.components
-          .filter((component) => (component.volumes ?? []).some((volume) => volume.durable))
+          .filter((component) => (component.volumes ?? []).some((volume) => volume.persistent))
           .filter(
             (component) =>
-              plan.promise.survives === Failure.ZONE || hardPlacementLimit(component, Domain.ZONE) !== undefined,
+              plan.guarantees.survives === Failure.ZONE || hardPlacementLimit(component, Domain.ZONE) !== undefined,
           )
           .map((component) => ({
             problem: `the volumes of the ${component.name} pods are created before the pods are scheduled, so they may be in the wrong zone`,

@@ -1,5 +1,5 @@
 import { RuleViolation, RuleDefinition } from './rule-definition';
-import { ComponentLife, ComponentPlan, UpdateOrder, WorkloadPlan } from '../../plan';
+import { ComponentKind, ComponentPlan, UpdateStrategy, WorkloadPlan } from '../../plan';
 import { fix } from '../fix';
 import { componentsOf, groupsOf, redundantGroups, replicatesData } from '../groups';
 import { formatEnumConstant, describeGroupPods } from '../words';
@@ -14,7 +14,7 @@ export const UPDATE_SERIAL: RuleDefinition = {
     '(one at a time, and only after the last is Ready); Kubernetes, Disruptions: ' +
     'https://kubernetes.io/docs/concepts/workloads/pods/disruptions/ (workloads "are not limited by PDBs when doing rolling upgrades": two of them can roll at the same time)',
   check: (plan) =>
-    plan.promise.servesDuringMaintenance
+    plan.guarantees.servesDuringMaintenance
       ? [
           ...rollingComponents(plan).flatMap((component) => [
             ...validateUpdateOrder(plan, component),
@@ -32,44 +32,47 @@ export const UPDATE_SERIAL: RuleDefinition = {
  */
 function rollingComponents(plan: WorkloadPlan): ComponentPlan[] {
   const groups = redundantGroups(plan);
-  const rolled = plan.components.filter(({ life }) => life !== ComponentLife.RUN_TO_COMPLETION);
+  const rolled = plan.components.filter(({ kind }) => kind !== ComponentKind.JOB);
   return rolled.filter(({ name }) => groups.some(({ components }) => components.includes(name)));
 }
 
 function validateUpdateOrder(plan: WorkloadPlan, component: ComponentPlan): RuleViolation[] {
   const holdsState = groupsOf(plan, component).some((group) => group.holdsState);
-  const maySurge = component.life === ComponentLife.STATELESS && !holdsState;
-  if (component.update.order === UpdateOrder.SERIAL || (component.update.order === UpdateOrder.SURGE && maySurge)) {
+  const maySurge = component.kind === ComponentKind.DEPLOYMENT && !holdsState;
+  if (
+    component.update.strategy === UpdateStrategy.ROLLING_UPDATE ||
+    (component.update.strategy === UpdateStrategy.SURGE && maySurge)
+  ) {
     return [];
   }
   return [
     {
-      problem: `with ${formatEnumConstant('UpdateOrder', component.update.order)}, the ${component.name} pods don't restart one at a time`,
-      inPlan: [fix`set UpdateOrder.${maySurge ? 'SURGE' : 'SERIAL'}`],
+      problem: `with ${formatEnumConstant('UpdateStrategy', component.update.strategy)}, the ${component.name} pods don't restart one at a time`,
+      inPlan: [fix`set UpdateStrategy.${maySurge ? 'SURGE' : 'ROLLING_UPDATE'}`],
     },
   ];
 }
 
 function validateReadinessProbe(component: ComponentPlan): RuleViolation[] {
-  if (component.gate) {
+  if (component.readinessProbe) {
     return [];
   }
   return [
     {
       problem: `the ${component.name} pods have no readiness probe, so the next pod restarts before the previous one is ready`,
-      inPlan: [fix`add one (gate in the plan of ${component.name})`],
+      inPlan: [fix`add one (readinessProbe in the plan of ${component.name})`],
     },
   ];
 }
 
 function validateGracefulShutdown(component: ComponentPlan): RuleViolation[] {
-  if (component.farewell || component.life !== ComponentLife.MEMBER) {
+  if (component.termination || component.kind !== ComponentKind.STATEFUL_SET) {
     return [];
   }
   return [
     {
       problem: `the ${component.name} pods have no preStop hook and grace period, so they are killed after 30 seconds`,
-      inPlan: [fix`add both (farewell in the plan of ${component.name})`],
+      inPlan: [fix`add both (termination in the plan of ${component.name})`],
     },
   ];
 }

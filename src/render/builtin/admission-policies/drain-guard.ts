@@ -26,7 +26,7 @@ const VALIDATION: k8s.Validation = {
 /** Renders the policy and its binding, if components have drainsFirst and a task moves their data. */
 export function drainGuard(plan: WorkloadPlan): PolicyOrBinding[] {
   const guarded = plan.components.filter((component) => component.drainsFirst);
-  const task = plan.tasks.find(({ duty }) => duty === Duty.SPREAD);
+  const task = plan.tasks.find(({ duty }) => duty === Duty.REBALANCE);
   if (guarded.length === 0 || !task) return [];
   return statefulSetUpdatePolicy(plan, {
     name: `${scaleInGuardName(plan)}-drained`,

@@ -24,16 +24,16 @@ export function changeHintAnnotation({ update }: ComponentPlan): Record<string, 
 }
 
 /** Returns the annotation that lists the ConfigMaps that a component's pods wait for and that a task creates. */
-export function waitsForAnnotation({ configs = [] }: ComponentPlan): Record<string, string> {
+export function waitsForAnnotation({ configMaps = [] }: ComponentPlan): Record<string, string> {
   return nameListAnnotation(
     WAITS_FOR_ANNOTATION,
-    configs.filter(({ left }) => left).map(({ configMapName }) => configMapName),
+    configMaps.filter(({ createdByTask }) => createdByTask).map(({ configMapName }) => configMapName),
   );
 }
 
 /** Returns the annotation for a task's Job that lists the ConfigMaps that it creates. */
-export function createdConfigMapsAnnotation({ leaves = [] }: TaskPlan): Record<string, string> {
-  return nameListAnnotation(CREATED_CONFIG_MAPS_ANNOTATION, leaves);
+export function createdConfigMapsAnnotation({ createdConfigMaps = [] }: TaskPlan): Record<string, string> {
+  return nameListAnnotation(CREATED_CONFIG_MAPS_ANNOTATION, createdConfigMaps);
 }
 
 function nameListAnnotation(annotation: string, names: string[]): Record<string, string> {

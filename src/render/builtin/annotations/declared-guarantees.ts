@@ -1,4 +1,4 @@
-import { Failure, PromisePlan, WorkloadPlan } from '../../../core/plan';
+import { Failure, GuaranteeFacts, WorkloadPlan } from '../../../core/plan';
 import { ZONE_LABEL } from '../../../core/platform/site';
 import { sortedJson } from '../content-hash';
 
@@ -7,7 +7,7 @@ export const GUARANTEES_ANNOTATION = 'cdk8s-data/guarantees';
 
 /** The content of that annotation. */
 export interface DeclaredGuarantees extends Pick<
-  PromisePlan,
+  GuaranteeFacts,
   'survives' | 'servesDuringMaintenance' | 'recoveryPointSeconds'
 > {
   /** The node label with the zone, unless it is the usual one. */
@@ -18,8 +18,8 @@ export interface DeclaredGuarantees extends Pick<
  * Returns the annotation for an object that defines members, if there is such a guarantee. It is in no pod template, so
  * it restarts nothing.
  */
-export function guaranteesAnnotation({ promise, site }: WorkloadPlan): Record<string, string> {
-  const { survives, servesDuringMaintenance, recoveryPointSeconds } = promise;
+export function guaranteesAnnotation({ guarantees, site }: WorkloadPlan): Record<string, string> {
+  const { survives, servesDuringMaintenance, recoveryPointSeconds } = guarantees;
   if (survives === Failure.NONE && !servesDuringMaintenance && recoveryPointSeconds === undefined) return {};
   const zoneLabel = site.zoneLabel === ZONE_LABEL ? undefined : site.zoneLabel;
   const declared: DeclaredGuarantees = { survives, servesDuringMaintenance, recoveryPointSeconds, zoneLabel };

@@ -1,6 +1,6 @@
 import { refuse } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
-import { ComponentPlan, UpdateOrder, WorkloadPlan } from '../../../core/plan';
+import { ComponentPlan, UpdateStrategy, WorkloadPlan } from '../../../core/plan';
 import { riskAnnotations } from '../annotations/accepted-risks';
 import { objectMetadata } from '../manifest';
 import { partName, selectorLabels } from '../names';
@@ -11,19 +11,19 @@ import { durableVolumes } from '../volumes/volumes';
 const PROGRESS_DEADLINE_SECONDS = 600;
 
 function strategy(path: string, component: ComponentPlan): k8s.DeploymentStrategy {
-  switch (component.update.order) {
-    case UpdateOrder.SURGE:
+  switch (component.update.strategy) {
+    case UpdateStrategy.SURGE:
       return { type: 'RollingUpdate', rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } };
-    case UpdateOrder.SERIAL:
+    case UpdateStrategy.ROLLING_UPDATE:
       return { type: 'RollingUpdate', rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } };
-    case UpdateOrder.ALL_AT_ONCE:
+    case UpdateStrategy.RECREATE:
       return { type: 'Recreate' };
     default:
       return refuse({
         path,
         what: `update.order of ${component.name}`,
-        got: component.update.order,
-        expected: [UpdateOrder.SURGE, UpdateOrder.SERIAL, UpdateOrder.ALL_AT_ONCE].join(', '),
+        got: component.update.strategy,
+        expected: [UpdateStrategy.SURGE, UpdateStrategy.ROLLING_UPDATE, UpdateStrategy.RECREATE].join(', '),
         change: 'use one of them',
       });
   }
@@ -38,10 +38,10 @@ export function deployment(path: string, plan: WorkloadPlan, component: Componen
       what: `volume ${durable[0].name} of ${component.name}`,
       got: 'a persistent volume',
       expected: 'none, because the pods of a Deployment have no separate volumes',
-      change: 'use ComponentLife.MEMBER for the component, or set durable: false for the volume',
+      change: 'use ComponentKind.STATEFUL_SET for the component, or set persistent: false for the volume',
     });
   }
-  const minReadySeconds = component.update.settleSeconds ?? 0;
+  const minReadySeconds = component.update.minReadySeconds ?? 0;
   return {
     apiVersion: 'apps/v1',
     kind: 'Deployment',

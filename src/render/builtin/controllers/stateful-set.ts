@@ -1,6 +1,6 @@
 import { refuse } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
-import { ComponentPlan, UpdateOrder, WorkloadPlan } from '../../../core/plan';
+import { ComponentPlan, UpdateStrategy, WorkloadPlan } from '../../../core/plan';
 import { riskAnnotations } from '../annotations/accepted-risks';
 import { holdAnnotation } from '../annotations/change-hints';
 import { guaranteesAnnotation } from '../annotations/declared-guarantees';
@@ -49,13 +49,13 @@ function updateStrategy(plan: WorkloadPlan, component: ComponentPlan): k8s.State
 
 /** Renders a component with stable names and separate volumes for its pods. */
 export function statefulSet(path: string, plan: WorkloadPlan, component: ComponentPlan): k8s.StatefulSet {
-  if (component.update.order !== UpdateOrder.SERIAL) {
+  if (component.update.strategy !== UpdateStrategy.ROLLING_UPDATE) {
     refuse({
       path,
       what: `update.order of ${component.name}`,
-      got: component.update.order,
-      expected: `${UpdateOrder.SERIAL}, because a StatefulSet replaces one member after the other`,
-      change: `use ${UpdateOrder.SERIAL}, or another ComponentLife`,
+      got: component.update.strategy,
+      expected: `${UpdateStrategy.ROLLING_UPDATE}, because a StatefulSet replaces one member after the other`,
+      change: `use ${UpdateStrategy.ROLLING_UPDATE}, or another ComponentKind`,
     });
   }
   const name = partName(plan, component.name);
@@ -70,7 +70,7 @@ export function statefulSet(path: string, plan: WorkloadPlan, component: Compone
       ...holdAnnotation(component),
     }),
     spec: {
-      minReadySeconds: component.update.settleSeconds || undefined,
+      minReadySeconds: component.update.minReadySeconds || undefined,
       persistentVolumeClaimRetentionPolicy: pvcRetentionPolicy(path, component),
       // Members wait for each other, so with ordered starts they would never come back after all of them stopped.
       // Updates are still serial.

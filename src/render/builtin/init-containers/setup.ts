@@ -17,7 +17,7 @@ export function setupContainers(
   component: ComponentPlan,
   resources: k8s.ResourceRequirements,
 ): k8s.Container[] {
-  const { initSetup, image, pod, shared = [], workingDirectory = '/tmp' } = component;
+  const { initSetup, image, pod, shared = [], workingDir = '/tmp' } = component;
   if (initSetup === undefined) return [];
   return [
     {
@@ -33,7 +33,7 @@ export function setupContainers(
       resources,
       securityContext: containerSecurity(),
       volumeMounts: [temporaryMount(), ...sharedVolumes(shared).mounts, ...addedMounts(pod)],
-      workingDir: workingDirectory,
+      workingDir: workingDir,
     },
   ];
 }

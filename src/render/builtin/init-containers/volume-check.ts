@@ -31,7 +31,7 @@ export function volumeCheckContainers(
         '-c',
         plainScriptText('check-volumes.sh'),
         NAME,
-        ...writable.flatMap(({ claim, path }) => [claim, path]),
+        ...writable.flatMap(({ claimName, path }) => [claimName, path]),
       ].map(escapeDollars),
       resources: initContainerResources(resources),
       securityContext: containerSecurity(),
@@ -46,7 +46,7 @@ export function volumeCheckContainers(
 export function volumeOwnerWarnings({ site, claims = [], components }: WorkloadPlan): Omit<Problem, 'path'>[] {
   if (site.checkSharedVolumes !== undefined) return [];
   const isWritten = (name: string) =>
-    components.some(({ shared }) => shared?.some(({ claim, readOnly }) => claim === name && !readOnly));
+    components.some(({ shared }) => shared?.some(({ claimName, readOnly }) => claimName === name && !readOnly));
   return claims.flatMap(({ name, access, bytes, storageClass = site.storageClass }) => {
     const keepsOwner =
       bytes !== undefined &&

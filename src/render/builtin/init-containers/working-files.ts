@@ -91,12 +91,12 @@ export function workingFilesCopy(
   if (!component.workingFiles) return { volumes: [], mounts: [], initContainers: [] };
   const { files, image, pinned, hashed, readOnly } = component.workingFiles;
   // An active run whose ConfigMap was pruned must fail. Its waiting pods would block all later runs.
-  const optional = (hashed && plan.components.some(({ finish }) => finish?.schedule)) || undefined;
-  const command = ['sh', '-c', plainScriptText('copy-files.sh'), NAME, MOUNT_PATH, component.workingDirectory!];
+  const optional = (hashed && plan.components.some(({ job }) => job?.schedule)) || undefined;
+  const command = ['sh', '-c', plainScriptText('copy-files.sh'), NAME, MOUNT_PATH, component.workingDir!];
   if (pinned) command.push(contentHash(files, CHECKSUM_LENGTH));
   return {
     volumes: [{ name: NAME, configMap: { name: configMapName(plan, component), optional } }],
-    mounts: readOnly ? [readOnlyMount(component.workingDirectory!)] : [],
+    mounts: readOnly ? [readOnlyMount(component.workingDir!)] : [],
     initContainers: [
       {
         name: NAME,

@@ -50,7 +50,7 @@ export function wrapInCronJob(job: k8s.Job, schedule?: SchedulePlan): k8s.Job | 
       failedJobsHistoryLimit: JOB_HISTORY_LIMIT,
       jobTemplate: { metadata: { labels: jobLabels }, spec },
       schedule: schedule.cron,
-      startingDeadlineSeconds: schedule.lateSeconds,
+      startingDeadlineSeconds: schedule.startingDeadlineSeconds,
       suspend,
       timeZone: schedule.timeZone,
     },

@@ -11,8 +11,8 @@ export const JOB_PLACEHOLDER = '{job-name}';
 export const JOB_NAME_VARIABLE = 'RUN_ID';
 
 /** Whether the component's variables may contain the placeholder. */
-export function needsJobName({ finish, ranks, sweep }: ComponentPlan): boolean {
-  return finish?.schedule !== undefined && (ranks !== undefined || sweep !== undefined);
+export function needsJobName({ job, ranks, sweep }: ComponentPlan): boolean {
+  return job?.schedule !== undefined && (ranks !== undefined || sweep !== undefined);
 }
 
 /** Returns the name of the component's Job, which is the first part of its pods' host names, or the placeholder. */

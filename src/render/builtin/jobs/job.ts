@@ -7,7 +7,7 @@ import { failingExitCodes } from './run-script';
 import { FailureFields, sweepFields } from './sweep';
 import { refuse } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
-import { ComponentPlan, DoneWhen, FinishPlan, UpdateOrder, WorkloadPlan } from '../../../core/plan';
+import { ComponentPlan, SuccessPolicy, JobPlan, UpdateStrategy, WorkloadPlan } from '../../../core/plan';
 import { queueLabels } from '../../queue-labels';
 import { changeHintAnnotation, waitsForAnnotation } from '../annotations/change-hints';
 import { podTemplate } from '../pods/pod';
@@ -20,8 +20,8 @@ const DEFAULT_BACKOFF_LIMIT = 6;
 
 /** How the failures of pods count. */
 interface FailureRules extends Pick<
-  FinishPlan,
-  'attempts' | 'fatalExitCodes' | 'uncountedExitCodes' | 'countsEvictions'
+  JobPlan,
+  'backoffLimit' | 'fatalExitCodes' | 'uncountedExitCodes' | 'countsEvictions'
 > {
   /** Exit codes that count even if the pod was evicted. */
   readonly alwaysCountedExitCodes?: number[];
@@ -32,7 +32,7 @@ interface FailureRules extends Pick<
  */
 export function componentFailureRules(component: ComponentPlan): FailureRules {
   const { fatal, counted: alwaysCountedExitCodes } = failingExitCodes(component);
-  return { ...component.finish, fatalExitCodes: fatal, alwaysCountedExitCodes };
+  return { ...component.job, fatalExitCodes: fatal, alwaysCountedExitCodes };
 }
 
 /** Renders how failures count. By default, an eviction is not a failure of the work. */
@@ -43,7 +43,7 @@ export function failurePolicy(
   failureRules: FailureRules,
 ): FailureFields {
   const {
-    attempts,
+    backoffLimit,
     fatalExitCodes = [],
     uncountedExitCodes: uncounted = [],
     alwaysCountedExitCodes = [],
@@ -85,7 +85,7 @@ export function failurePolicy(
           },
         ];
   return {
-    backoffLimit: attempts ?? DEFAULT_BACKOFF_LIMIT,
+    backoffLimit: backoffLimit ?? DEFAULT_BACKOFF_LIMIT,
     podFailurePolicy: {
       rules: [
         ...exitCodeRules('Count', alwaysCountedExitCodes),
@@ -101,14 +101,14 @@ export function failurePolicy(
 }
 
 function successPolicy(path: string, plan: WorkloadPlan, component: ComponentPlan): k8s.SuccessPolicy | undefined {
-  if (component.finish?.doneWhen !== DoneWhen.FIRST) return undefined;
+  if (component.job?.successPolicy !== SuccessPolicy.FIRST) return undefined;
   if (plan.site.kubernetesMinor < MINOR_WITH_SUCCESS_POLICY) {
     refuse({
       path,
-      what: `finish.doneWhen of ${component.name}`,
-      got: `${DoneWhen.FIRST} on Kubernetes 1.${plan.site.kubernetesMinor}`,
+      what: `job.successPolicy of ${component.name}`,
+      got: `${SuccessPolicy.FIRST} on Kubernetes 1.${plan.site.kubernetesMinor}`,
       expected: `Kubernetes 1.${MINOR_WITH_SUCCESS_POLICY} or later, which can stop a Job when index 0 is done`,
-      change: `declare the platform's version, upgrade it, or wait for ${DoneWhen.ALL}`,
+      change: `declare the platform's version, upgrade it, or wait for ${SuccessPolicy.ALL}`,
     });
   }
   return { rules: [{ succeededIndexes: '0' }] };
@@ -130,33 +130,33 @@ function completionFields(path: string, plan: WorkloadPlan, component: Component
  * inPlace.
  */
 function failureFields(path: string, component: ComponentPlan): FailureFields {
-  const { name, finish } = component;
+  const { name, job } = component;
   const failureRules = componentFailureRules(component);
-  if (!finish?.inPlace) return failurePolicy(path, name, name, failureRules);
-  const { fatalExitCodes = [], uncountedExitCodes = [], attempts } = failureRules;
+  if (!job?.restartsOnFailure) return failurePolicy(path, name, name, failureRules);
+  const { fatalExitCodes = [], uncountedExitCodes = [], backoffLimit } = failureRules;
   const codes = [...fatalExitCodes, ...uncountedExitCodes];
   if (codes.length > 0) {
     refuse({
       path,
-      what: `finish.inPlace of ${name}`,
+      what: `job.restartsOnFailure of ${name}`,
       got: `true with the exit codes ${codes.join(', ')}`,
       expected: 'no exit codes, because the API server rejects rules for them if containers restart in their pods',
       change: 'remove inPlace or the exit codes',
     });
   }
-  return { backoffLimit: attempts ?? DEFAULT_BACKOFF_LIMIT };
+  return { backoffLimit: backoffLimit ?? DEFAULT_BACKOFF_LIMIT };
 }
 
 /** Renders a component whose pods end when their work is done. */
 export function componentJob(path: string, plan: WorkloadPlan, component: ComponentPlan): k8s.Job {
-  const { finish, update } = component;
-  if (update.order !== UpdateOrder.REPLACE) {
+  const { job, update } = component;
+  if (update.strategy !== UpdateStrategy.REPLACE) {
     refuse({
       path,
       what: `update.order of ${component.name}`,
-      got: update.order,
-      expected: `${UpdateOrder.REPLACE}, because a Job can't be changed`,
-      change: `use ${UpdateOrder.REPLACE}`,
+      got: update.strategy,
+      expected: `${UpdateStrategy.REPLACE}, because a Job can't be changed`,
+      change: `use ${UpdateStrategy.REPLACE}`,
     });
   }
   const durable = durableVolumes(component);
@@ -166,7 +166,7 @@ export function componentJob(path: string, plan: WorkloadPlan, component: Compon
       what: `volume ${durable[0].name} of ${component.name}`,
       got: 'a persistent volume',
       expected: 'none, because a Job creates no PVCs',
-      change: 'store persistent data elsewhere, or set durable: false for the volume',
+      change: 'store persistent data elsewhere, or set persistent: false for the volume',
     });
   }
   checkRanks(path, component);
@@ -184,15 +184,15 @@ export function componentJob(path: string, plan: WorkloadPlan, component: Compon
     metadata: { ...jobMetadata, labels: { ...queueLabels(path, plan, 'batch/job'), ...jobMetadata.labels } },
     spec: {
       ...failureSpec,
-      activeDeadlineSeconds: finish?.deadlineSeconds,
+      activeDeadlineSeconds: job?.activeDeadlineSeconds,
       ...completionFields(path, plan, component),
       ...(component.sweep && sweepFields(path, plan, component.sweep, failureSpec)),
-      suspend: finish?.suspended || undefined,
+      suspend: job?.suspended || undefined,
       template: {
         ...template,
         spec: {
           ...template.spec,
-          restartPolicy: finish?.inPlace ? 'OnFailure' : 'Never',
+          restartPolicy: job?.restartsOnFailure ? 'OnFailure' : 'Never',
           subdomain: hasIndexes(component) ? partName(plan, component.name) : undefined,
         },
       },

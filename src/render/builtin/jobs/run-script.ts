@@ -19,11 +19,11 @@ const KIB = 1024;
 
 /** Whether run.sh starts the command: to correct the exit code, to wait for other pods, or to set variables. */
 export function needsRunScript(component: ComponentPlan): boolean {
-  const { command, finish, copiedVariables, runHooks, setup, sweep } = component;
+  const { command, job, copiedVariables, runHooks, setup, sweep } = component;
   return (
     command !== undefined &&
-    (finish?.zeroWhenStopped ||
-      (copiedVariables ?? runHooks ?? setup ?? sweep ?? finish?.stall) !== undefined ||
+    (job?.zeroWhenStopped ||
+      (copiedVariables ?? runHooks ?? setup ?? sweep ?? job?.stall) !== undefined ||
       waitsForPods(component))
   );
 }
@@ -33,8 +33,8 @@ export function waitsForPods({ ranks, replicas }: ComponentPlan): boolean {
   return ranks?.startSeconds !== undefined && replicas > 1;
 }
 
-function detectsFullTmp({ finish, temporaryBytes }: ComponentPlan): boolean {
-  return finish?.zeroWhenStopped === true && temporaryBytes !== undefined;
+function detectsFullTmp({ job, temporaryBytes }: ComponentPlan): boolean {
+  return job?.zeroWhenStopped === true && temporaryBytes !== undefined;
 }
 
 /**
@@ -43,7 +43,7 @@ function detectsFullTmp({ finish, temporaryBytes }: ComponentPlan): boolean {
  */
 export function failingExitCodes(component: ComponentPlan): { fatal: number[]; counted: number[] } {
   const fatal = [
-    ...(component.finish?.fatalExitCodes ?? []),
+    ...(component.job?.fatalExitCodes ?? []),
     ...(component.ranks?.startSeconds === undefined ? [] : [EXIT_NOT_STARTED]),
     ...(component.sweep?.trialSeconds === undefined ? [] : [EXIT_TIMED_OUT]),
   ];
@@ -59,7 +59,7 @@ export function commandWithRunScript(component: ComponentPlan): string[] | undef
     ...(lateNames(component).length > 0 ? [LATE_REFERENCES_SCRIPT] : []),
     ...(component.setup === undefined ? [] : ['setup.sh']),
     ...(waitsForPods(component) ? ['wait-for-pods.sh'] : []),
-    ...(component.finish?.stall ? ['stalled.sh'] : []),
+    ...(component.job?.stall ? ['stalled.sh'] : []),
     'run.sh',
   ];
   return ['sh', '-c', (component.runHooks ?? '') + scripts.map(plainScriptText).join(''), 'run', ...component.command!];
@@ -77,7 +77,7 @@ export function runScriptVariables(plan: WorkloadPlan, component: ComponentPlan)
         .sort()
         .join(' '),
     }),
-    ...(component.sweep && sweepVariables(component.sweep, component.farewell?.graceSeconds)),
+    ...(component.sweep && sweepVariables(component.sweep, component.termination?.gracePeriodSeconds)),
     ...(component.setup !== undefined && { RUN_SETUP: component.setup }),
     ...stallVariables(component),
     ...(detectsFullTmp(component) && { RUN_TEMPORARY_KIB: String(Math.floor(temporaryBytes! / KIB)) }),

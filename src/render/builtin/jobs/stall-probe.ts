@@ -1,4 +1,4 @@
-import { CheckPlan, ComponentPlan } from '../../../core/plan';
+import { ProbePlan, ComponentPlan } from '../../../core/plan';
 import { plainScriptText } from '../script-text';
 
 /**
@@ -8,9 +8,9 @@ import { plainScriptText } from '../script-text';
 const PROBE_SECONDS = 20;
 
 /** Returns the variables of progress.sh and stalled.sh. */
-export function stallVariables({ finish }: ComponentPlan): Record<string, string> {
-  if (!finish?.stall) return {};
-  const { seconds, fromStart } = finish.stall;
+export function stallVariables({ job }: ComponentPlan): Record<string, string> {
+  if (!job?.stall) return {};
+  const { seconds, fromStart } = job.stall;
   return {
     PROGRESS_FILE: '/tmp/progress',
     RUN_STALLED_SECONDS: String(seconds),
@@ -19,11 +19,11 @@ export function stallVariables({ finish }: ComponentPlan): Record<string, string
 }
 
 /** Returns the liveness probe that fails if the command has made no progress for too long. */
-export function stallProbe({ finish }: ComponentPlan): CheckPlan | undefined {
+export function stallProbe({ job }: ComponentPlan): ProbePlan | undefined {
   return (
-    finish?.stall && {
+    job?.stall && {
       command: ['sh', '-c', plainScriptText('progress.sh')],
-      everySeconds: Math.min(PROBE_SECONDS, Math.ceil(finish.stall.seconds / 10)),
+      periodSeconds: Math.min(PROBE_SECONDS, Math.ceil(job.stall.seconds / 10)),
       timeoutSeconds: PROBE_SECONDS,
     }
   );

@@ -1,7 +1,7 @@
 import { wrapInCronJob } from './cron-job';
 import { failurePolicy } from './job';
 import type * as k8s from '../../../core/manifests/k8s';
-import { AfterPlan, ComponentPlan, PodPlan, WorkloadPlan } from '../../../core/plan';
+import { AfterPlan, ComponentPlan, PodOptions, WorkloadPlan } from '../../../core/plan';
 import { withoutUndefined } from '../../../core/plan/absent';
 import { helperPodOptions, withoutShadowedVariables } from '../../../core/platform/defaults';
 import { CHANGE_HINT_ANNOTATION } from '../annotations/change-hints';
@@ -58,14 +58,14 @@ function starterRbacRules(
  */
 export function jobWithStarter(path: string, plan: WorkloadPlan, component: ComponentPlan, job: k8s.Job): Manifest[] {
   const template = wrapInCronJob({ ...job, spec: { ...job.spec, suspend: true } }, NEVER_SCHEDULE);
-  return [template, ...starterManifests(path, plan, component, component.finish!.after!, job.metadata!.labels!)];
+  return [template, ...starterManifests(path, plan, component, component.job!.after!, job.metadata!.labels!)];
 }
 
 /**
  * Returns the options of the pod that waits. It has the platform's default placement and not that of the job, so that
  * it does not occupy a node with accelerators.
  */
-function starterPod({ site }: WorkloadPlan, { pod, resources }: ComponentPlan): PodPlan {
+function starterPod({ site }: WorkloadPlan, { pod, resources }: ComponentPlan): PodOptions {
   return {
     ...site.pods,
     ...helperPodOptions(site, pod),
@@ -75,7 +75,7 @@ function starterPod({ site }: WorkloadPlan, { pod, resources }: ComponentPlan): 
     imagePullSecrets: pod?.imagePullSecrets,
     labels: pod?.labels,
     pullImages: pod?.pullImages,
-    tolerations: resources.devices ? site.pods?.tolerations : pod?.tolerations,
+    tolerations: resources.extendedResources ? site.pods?.tolerations : pod?.tolerations,
   };
 }
 
@@ -144,7 +144,7 @@ function starterManifests(
             ],
             enableServiceLinks: false,
             restartPolicy: 'Never',
-            securityContext: podSecurity(path, plan.site, STARTER_PART, component.user),
+            securityContext: podSecurity(path, plan.site, STARTER_PART, component.runAsUser),
             serviceAccountName: serviceAccountName(perRunPlan, STARTER_PART),
             volumes: [temporaryVolume(), apiAccessVolume(false), ...addedVolumes(pod)],
           }),

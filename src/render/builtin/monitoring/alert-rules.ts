@@ -3,7 +3,7 @@ import { partName } from '../names';
 import { PROMETHEUS_OPERATOR_API, prometheusMetadata } from './pod-monitor';
 import type * as k8s from '../../../core/manifests/k8s';
 import { embeddedYaml, markForeignTemplate } from '../../../core/manifests/write/yaml-quoting';
-import { AlertPlan, MonitoringPlan, ScrapeWay, WorkloadPlan } from '../../../core/plan';
+import { AlertPlan, MonitoringPlan, ScrapeDiscovery, WorkloadPlan } from '../../../core/plan';
 
 /** Formats seconds as Prometheus does: `15m`, `90s`. */
 function formatPrometheusDuration(seconds: number): string {
@@ -31,7 +31,7 @@ function ruleGroups(plan: WorkloadPlan, { alerts }: MonitoringPlan): object[] {
  */
 export function alertRules(plan: WorkloadPlan, monitoring: MonitoringPlan, part?: string): Manifest {
   const owner = part === undefined ? plan.name : partName(plan, part);
-  if (monitoring.scrape.way === ScrapeWay.ANNOTATIONS) {
+  if (monitoring.scrape.discovery === ScrapeDiscovery.ANNOTATIONS) {
     const name = partName({ name: owner }, 'alerts');
     return {
       apiVersion: 'v1',

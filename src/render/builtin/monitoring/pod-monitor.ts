@@ -1,5 +1,5 @@
 import type * as k8s from '../../../core/manifests/k8s';
-import { ComponentPlan, MonitoringPlan, ScrapePlan, ScrapeWay, WorkloadPlan } from '../../../core/plan';
+import { ComponentPlan, MonitoringPlan, ScrapePlan, ScrapeDiscovery, WorkloadPlan } from '../../../core/plan';
 import { Manifest, objectMetadata } from '../manifest';
 import { componentsSelector } from '../names';
 
@@ -39,7 +39,7 @@ export function podMonitorForSelector(
     spec: {
       podMetricsEndpoints: [
         {
-          interval: scrape.everySeconds === undefined ? undefined : `${scrape.everySeconds}s`,
+          interval: scrape.intervalSeconds === undefined ? undefined : `${scrape.intervalSeconds}s`,
           path: plan.monitoring?.path,
           port,
         },
@@ -52,12 +52,12 @@ export function podMonitorForSelector(
 /** Returns the annotations that a Prometheus server without the operator can be configured to use. */
 export function scrapeAnnotations(plan: WorkloadPlan, component: ComponentPlan): Record<string, string> {
   const port = findMetricsPort(plan, component);
-  return port ? scrapeAnnotationsForPort(plan, port.number) : {};
+  return port ? scrapeAnnotationsForPort(plan, port.containerPort) : {};
 }
 
 /** Returns the annotations for a port number. */
 export function scrapeAnnotationsForPort({ monitoring }: WorkloadPlan, port: number): Record<string, string> {
-  return monitoring?.scrape.way !== ScrapeWay.ANNOTATIONS
+  return monitoring?.scrape.discovery !== ScrapeDiscovery.ANNOTATIONS
     ? {}
     : {
         'prometheus.io/path': monitoring.path ?? '/metrics',

@@ -3,7 +3,7 @@ import { endpointServiceName, memberEndpointName } from '../names';
 import { resolveEndpointTarget, endpointSelector, servicePort } from './service';
 import { refuse } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
-import { Audience, EndpointPlan, EndpointRole, ExposedBy, ExposurePlan, WorkloadPlan } from '../../../core/plan';
+import { Audience, EndpointPlan, EndpointRole, ExposureType, ExposurePlan, WorkloadPlan } from '../../../core/plan';
 
 /**
  * The annotations from which external-dns reads the host name. Versions up to 0.21 only read the first, and later ones
@@ -42,7 +42,7 @@ function exposedService(
       change: 'change its audience, or expose another port',
     });
   }
-  if (exposure.by === ExposedBy.ROUTE) {
+  if (exposure.type === ExposureType.ROUTE) {
     refuse({
       path,
       what: 'externalAccess',
@@ -54,7 +54,7 @@ function exposedService(
     ordinal === undefined
       ? endpointServiceName(plan, endpoint)
       : memberEndpointName(plan, component, endpoint, ordinal);
-  const byLoadBalancer = exposure.by === ExposedBy.LOAD_BALANCER;
+  const byLoadBalancer = exposure.type === ExposureType.LOAD_BALANCER;
   return {
     apiVersion: 'v1',
     kind: 'Service',
@@ -93,7 +93,7 @@ export function exposureAnnotations(
 ): Record<string, string> {
   const host = exposure.host.replace('{ordinal}', String(ordinal));
   const derived: Record<string, string> = {
-    ...(exposure.by === ExposedBy.LOAD_BALANCER && loadBalancerAnnotations(path, plan, endpoint, exposure)),
+    ...(exposure.type === ExposureType.LOAD_BALANCER && loadBalancerAnnotations(path, plan, endpoint, exposure)),
     ...(exposure.publishHost && Object.fromEntries(HOST_ANNOTATIONS.map((key) => [key, host]))),
   };
   for (const [key, value] of Object.entries(exposure.annotations ?? {})) {

@@ -44,7 +44,7 @@ function ingressRules(
   tasks: TaskPlan[],
 ): k8s.NetworkPolicyIngressRule[] | undefined {
   const rules = component.ports.flatMap((port): k8s.NetworkPolicyIngressRule[] => {
-    if (port.audience === Audience.OUTSIDE) return [{ ports: [{ port: port.number, protocol: 'TCP' }] }];
+    if (port.audience === Audience.OUTSIDE) return [{ ports: [{ port: port.containerPort, protocol: 'TCP' }] }];
     const peers = [
       ...[...new Set(port.peers ?? [])]
         .filter((peer) => !component.anyPortPeers?.includes(peer))
@@ -57,7 +57,7 @@ function ingressRules(
         .map((task) => podPeer(plan, task)),
       ...prometheusPeers(plan, port),
     ];
-    return peers.length > 0 ? [{ from: peers, ports: [{ port: port.number, protocol: 'TCP' }] }] : [];
+    return peers.length > 0 ? [{ from: peers, ports: [{ port: port.containerPort, protocol: 'TCP' }] }] : [];
   });
   const anyPort = [...new Set(component.anyPortPeers ?? [])].sort().map((peer) => podPeer(plan, peer));
   const allRules: k8s.NetworkPolicyIngressRule[] = anyPort.length > 0 ? [...rules, { from: anyPort }] : rules;

@@ -2,12 +2,12 @@ import { refuse } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
 import {
   Audience,
-  ComponentLife,
+  ComponentKind,
   ComponentPlan,
   EndpointPlan,
   EndpointRole,
   PortPlan,
-  RoleTold,
+  MemberSelection,
   WorkloadPlan,
 } from '../../../core/plan';
 import { sortedJson } from '../content-hash';
@@ -17,11 +17,17 @@ import { endpointServiceName, partName, selectorLabels } from '../names';
 const POD_NAME_LABEL = 'statefulset.kubernetes.io/pod-name';
 
 export function servicePort(port: PortPlan): k8s.ServicePort {
-  return { appProtocol: port.appProtocol, name: port.name, port: port.number, protocol: 'TCP', targetPort: port.name };
+  return {
+    appProtocol: port.appProtocol,
+    name: port.name,
+    port: port.containerPort,
+    protocol: 'TCP',
+    targetPort: port.name,
+  };
 }
 
 export function needsHeadlessService(component: ComponentPlan): boolean {
-  return component.life !== ComponentLife.STATELESS || (component.ports.length > 0 && !component.launchedBy);
+  return component.kind !== ComponentKind.DEPLOYMENT || (component.ports.length > 0 && !component.launchedBy);
 }
 
 /** Renders the headless Service that gives each pod a DNS name. */
@@ -34,7 +40,7 @@ export function headlessService(plan: WorkloadPlan, component: ComponentPlan): k
       clusterIP: 'None',
       ports: component.ports.length > 0 ? component.ports.map(servicePort) : undefined,
       // Members must find each other before they are ready and while they stop.
-      publishNotReadyAddresses: component.life === ComponentLife.STATELESS ? undefined : true,
+      publishNotReadyAddresses: component.kind === ComponentKind.DEPLOYMENT ? undefined : true,
       selector: selectorLabels(plan, component.name),
     },
   };
@@ -68,42 +74,42 @@ function roleSelector(
   ordinal: number,
 ): Record<string, string> {
   const what = `role of endpoint ${endpoint.name}`;
-  if (endpoint.role === EndpointRole.EACH && (endpoint.told !== RoleTold.ORDINAL || !endpoint.exposure)) {
+  if (endpoint.role === EndpointRole.EACH && (endpoint.selectedBy !== MemberSelection.ORDINAL || !endpoint.exposure)) {
     refuse({
       path,
       what,
-      got: `${EndpointRole.EACH} selected by ${endpoint.told}, ${endpoint.exposure ? 'exposed' : 'not exposed'}`,
-      expected: `selection by ${RoleTold.ORDINAL}, and an exposure, because members already have DNS names inside the Kubernetes cluster`,
-      change: `set told: ${RoleTold.ORDINAL} and exposure, or use the role ${EndpointRole.ANY}`,
+      got: `${EndpointRole.EACH} selected by ${endpoint.selectedBy}, ${endpoint.exposure ? 'exposed' : 'not exposed'}`,
+      expected: `selection by ${MemberSelection.ORDINAL}, and an exposure, because members already have DNS names inside the Kubernetes cluster`,
+      change: `set selectedBy: ${MemberSelection.ORDINAL} and exposure, or use the role ${EndpointRole.ANY}`,
     });
   }
-  switch (endpoint.told) {
-    case RoleTold.LABEL:
+  switch (endpoint.selectedBy) {
+    case MemberSelection.LABEL:
       if (!endpoint.label || Object.keys(endpoint.label).length === 0) {
         refuse({
           path,
           what,
           got: 'no label',
           expected: 'the label that selects the pods',
-          change: `set label, or told: ${RoleTold.ALL}`,
+          change: `set label, or selectedBy: ${MemberSelection.ALL}`,
         });
       }
       return endpoint.label!;
-    case RoleTold.ORDINAL:
+    case MemberSelection.ORDINAL:
       if (
-        component.life !== ComponentLife.MEMBER ||
+        component.kind !== ComponentKind.STATEFUL_SET ||
         ![EndpointRole.PRIMARY, EndpointRole.EACH].includes(endpoint.role)
       ) {
         refuse({
           path,
           what,
-          got: `${endpoint.role} of a ${component.life} component selected by ${RoleTold.ORDINAL}`,
+          got: `${endpoint.role} of a ${component.kind} component selected by ${MemberSelection.ORDINAL}`,
           expected: `${EndpointRole.PRIMARY} or ${EndpointRole.EACH} of members, because a Service can't select "all but the first"`,
-          change: `set told: ${RoleTold.LABEL}`,
+          change: `set selectedBy: ${MemberSelection.LABEL}`,
         });
       }
       return { [POD_NAME_LABEL]: `${partName(plan, component.name)}-${ordinal}` };
-    case RoleTold.ALL:
+    case MemberSelection.ALL:
       return {};
   }
 }
@@ -147,7 +153,7 @@ function clientService(path: string, plan: WorkloadPlan, endpoints: EndpointPlan
   for (const endpoint of endpoints) {
     const { component, port } = resolveEndpointTarget(path, plan, endpoint);
     if (!ports.some((other) => other.name === port.name)) {
-      ports.push({ ...port, number: endpoint.servicePort ?? port.number });
+      ports.push({ ...port, containerPort: endpoint.servicePort ?? port.containerPort });
     }
     selectors.add(sortedJson(endpointSelector(path, plan, component, endpoint)));
   }

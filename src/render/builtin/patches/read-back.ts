@@ -1,19 +1,19 @@
 import type * as k8s from '../../../core/manifests/k8s';
 import { Fields } from '../../../core/manifests/value';
 import {
-  BudgetPlan,
-  CheckPlan,
-  ComponentLife,
+  PdbPlan,
+  ProbePlan,
+  ComponentKind,
   ComponentPlan,
   ConflictPlan,
   Domain,
   EndpointRole,
   Failure,
-  FarewellPlan,
-  HttpCheckPlan,
+  TerminationPlan,
+  HttpGetPlan,
   PlacementPlan,
   ResourcePlan,
-  UpdateOrder,
+  UpdateStrategy,
   UpdatePlan,
   VolumePlan,
   WorkloadPlan,
@@ -53,13 +53,13 @@ function filterByKind<Name extends Kind>(kind: Name, objects: Manifest[]): OfKin
   return objects.filter((object): object is OfKind<Name> => object.kind === kind);
 }
 
-const OWNER_KINDS: Record<ComponentLife, PodOwner['kind']> = {
-  [ComponentLife.MEMBER]: 'StatefulSet',
-  [ComponentLife.STATELESS]: 'Deployment',
-  [ComponentLife.RUN_TO_COMPLETION]: 'Job',
+const OWNER_KINDS: Record<ComponentKind, PodOwner['kind']> = {
+  [ComponentKind.STATEFUL_SET]: 'StatefulSet',
+  [ComponentKind.DEPLOYMENT]: 'Deployment',
+  [ComponentKind.JOB]: 'Job',
 };
 
-const FALLBACK_PLACEMENT = { over: Domain.HOST, atMost: 0 };
+const FALLBACK_PLACEMENT = { domain: Domain.HOST, maxPods: 0 };
 /** The default of Kubernetes. */
 const DEFAULT_GRACE_SECONDS = 30;
 
@@ -67,7 +67,7 @@ export function readPlanFromObjects(plan: WorkloadPlan, objects: Manifest[]): Wo
   const conflicts: ConflictPlan[] = [...plan.conflicts];
   const report: ReportConflict = (object, field, got, expected, guarantee) => {
     const isGuaranteed =
-      guarantee === 'survives' ? plan.promise.survives !== Failure.NONE : plan.promise.servesDuringMaintenance;
+      guarantee === 'survives' ? plan.guarantees.survives !== Failure.NONE : plan.guarantees.servesDuringMaintenance;
     if (!isGuaranteed) return;
     conflicts.push({
       setting: `${object.kind} ${object.metadata?.name}: ${field}`,
@@ -81,7 +81,7 @@ export function readPlanFromObjects(plan: WorkloadPlan, objects: Manifest[]): Wo
     filterByKind(kind, unwrapped).find((object) => object.metadata?.name === name);
 
   const components = plan.components.map((component) => {
-    const owner = find(OWNER_KINDS[component.life], podOwnerName(plan, component));
+    const owner = find(OWNER_KINDS[component.kind], podOwnerName(plan, component));
     if (!owner) return component;
     if (owner.kind === 'StatefulSet') {
       reportStatefulSetConflicts(owner, component, report);
@@ -92,8 +92,8 @@ export function readPlanFromObjects(plan: WorkloadPlan, objects: Manifest[]): Wo
     reportSelectorConflict(owner, report);
     return readComponent(plan, component, owner, report);
   });
-  const budgets = readBudgets(plan, components, objects, find, report);
-  return { ...plan, components, budgets, conflicts, onOneNode: readOnOneNode(plan, find) };
+  const pdbs = readPdbs(plan, components, objects, find, report);
+  return { ...plan, components, pdbs, conflicts, onOneNode: readOnOneNode(plan, find) };
 }
 
 function readComponent(
@@ -113,9 +113,9 @@ function readComponent(
     replicas,
     image: container.image ?? component.image,
     resources: readResources(component.resources, container.resources, owner, report),
-    gate: readProbe(component.gate, container.readinessProbe),
-    alive: readProbe(component.alive, container.livenessProbe),
-    farewell: readPreStop(component.farewell, pod, container),
+    readinessProbe: readProbe(component.readinessProbe, container.readinessProbe),
+    livenessProbe: readProbe(component.livenessProbe, container.livenessProbe),
+    termination: readPreStop(component.termination, pod, container),
     placement: readPlacement(plan, component, replicas, owner),
     volumes: component.volumes?.map((volume) => readVolume(plan, volume, owner)),
     update: readUpdate(component.update, owner),
@@ -126,7 +126,7 @@ function readComponent(
 
 function reportStatefulSetConflicts(owner: k8s.StatefulSet, component: ComponentPlan, report: ReportConflict): void {
   const { podManagementPolicy = 'OrderedReady', updateStrategy = {}, replicas = 1 } = owner.spec ?? {};
-  if (podManagementPolicy !== 'Parallel' && component.gate && replicas > 1) {
+  if (podManagementPolicy !== 'Parallel' && component.readinessProbe && replicas > 1) {
     report(
       owner,
       'spec.podManagementPolicy',
@@ -248,25 +248,25 @@ function reportSelectorConflict(owner: PodOwner, report: ReportConflict): void {
 
 function readUpdate(planned: UpdatePlan, owner: PodOwner): UpdatePlan {
   const minReadySeconds = owner.kind === 'Job' ? undefined : owner.spec?.minReadySeconds;
-  const order = readUpdateOrder(owner);
+  const strategy = readUpdateOrder(owner);
   // a hold only defers the planned rollout
-  const isHeld = planned.held && order === UpdateOrder.REPLACE;
+  const isHeld = planned.held && strategy === UpdateStrategy.REPLACE;
   return {
-    ...(isHeld ? { order: planned.order, held: true } : { order }),
-    settleSeconds: minReadySeconds ?? (planned.settleSeconds === undefined ? undefined : 0),
+    ...(isHeld ? { strategy: planned.strategy, held: true } : { strategy }),
+    minReadySeconds: minReadySeconds ?? (planned.minReadySeconds === undefined ? undefined : 0),
   };
 }
 
-function readUpdateOrder({ kind, spec }: PodOwner): UpdateOrder {
+function readUpdateOrder({ kind, spec }: PodOwner): UpdateStrategy {
   if (kind === 'StatefulSet') {
-    return spec?.updateStrategy?.type === 'OnDelete' ? UpdateOrder.REPLACE : UpdateOrder.SERIAL;
+    return spec?.updateStrategy?.type === 'OnDelete' ? UpdateStrategy.REPLACE : UpdateStrategy.ROLLING_UPDATE;
   }
-  if (kind === 'Job') return UpdateOrder.REPLACE;
-  if (spec?.strategy?.type === 'Recreate') return UpdateOrder.ALL_AT_ONCE;
+  if (kind === 'Job') return UpdateStrategy.REPLACE;
+  if (spec?.strategy?.type === 'Recreate') return UpdateStrategy.RECREATE;
   // the only other type is RollingUpdate, and Kubernetes uses 25 % for both values by default
   const { maxSurge = '25%', maxUnavailable = '25%' } = spec?.strategy?.rollingUpdate ?? {};
-  if (isZero(maxUnavailable)) return UpdateOrder.SURGE;
-  return isZero(maxSurge) && maxUnavailable === 1 ? UpdateOrder.SERIAL : UpdateOrder.ALL_AT_ONCE;
+  if (isZero(maxUnavailable)) return UpdateStrategy.SURGE;
+  return isZero(maxSurge) && maxUnavailable === 1 ? UpdateStrategy.ROLLING_UPDATE : UpdateStrategy.RECREATE;
 }
 
 function isZero(value: number | string): boolean {
@@ -285,7 +285,7 @@ function reportCommandConflicts(
   container: Partial<k8s.Container>,
   report: ReportConflict,
 ): void {
-  const plannedReadiness = component.gate?.command;
+  const plannedReadiness = component.readinessProbe?.command;
   const actualReadiness = container.readinessProbe?.exec?.command?.map(unescapeDollars);
   if (plannedReadiness && actualReadiness && sortedJson(plannedReadiness) !== sortedJson(actualReadiness)) {
     report(
@@ -296,18 +296,18 @@ function reportCommandConflicts(
       'servesDuringMaintenance',
     );
   }
-  const { http } = component.gate ?? {};
+  const { httpGet } = component.readinessProbe ?? {};
   const actualHttp = container.readinessProbe?.httpGet;
-  if (http && actualHttp && !isSameHttpTarget(http, actualHttp)) {
+  if (httpGet && actualHttp && !isSameHttpTarget(httpGet, actualHttp)) {
     report(
       owner,
       'readinessProbe.httpGet',
       actualHttp,
-      `${http.path} at port ${http.port}, which answers when the pod is a full member again`,
+      `${httpGet.path} at port ${httpGet.port}, which answers when the pod is a full member again`,
       'servesDuringMaintenance',
     );
   }
-  const plannedPreStop = component.farewell?.command;
+  const plannedPreStop = component.termination?.preStop;
   const actualPreStop = container.lifecycle?.preStop?.exec?.command;
   if (plannedPreStop && sortedJson(plannedPreStop) !== sortedJson(actualPreStop ?? null)) {
     report(
@@ -353,38 +353,38 @@ function readResources(
 }
 
 /** Reads a probe back into a plan. Returns undefined unless it runs a command or requests the planned URL. */
-function readProbe(planned: CheckPlan | undefined, probe: k8s.Probe | undefined): CheckPlan | undefined {
-  const hasPlannedUrl = probe?.httpGet && planned?.http && isSameHttpTarget(planned.http, probe.httpGet);
+function readProbe(planned: ProbePlan | undefined, probe: k8s.Probe | undefined): ProbePlan | undefined {
+  const hasPlannedUrl = probe?.httpGet && planned?.httpGet && isSameHttpTarget(planned.httpGet, probe.httpGet);
   if (!probe?.exec && !hasPlannedUrl) return undefined;
   const failures = probe.failureThreshold ?? 3;
   return {
     command: (probe.exec?.command ?? []).map(unescapeDollars),
-    ...(hasPlannedUrl && { http: planned!.http }),
-    everySeconds: probe.periodSeconds ?? 10,
+    ...(hasPlannedUrl && { httpGet: planned!.httpGet }),
+    periodSeconds: probe.periodSeconds ?? 10,
     timeoutSeconds: probe.timeoutSeconds ?? 1,
-    failures: failures === 3 ? planned?.failures : failures,
-    graceSeconds: probe.terminationGracePeriodSeconds,
+    failureThreshold: failures === 3 ? planned?.failureThreshold : failures,
+    terminationGracePeriodSeconds: probe.terminationGracePeriodSeconds,
   };
 }
 
-function isSameHttpTarget(http: HttpCheckPlan, httpGet: k8s.HTTPGetAction): boolean {
+function isSameHttpTarget(http: HttpGetPlan, httpGet: k8s.HTTPGetAction): boolean {
   return http.path === httpGet.path && http.port === httpGet.port;
 }
 
 function readPreStop(
-  planned: FarewellPlan | undefined,
+  planned: TerminationPlan | undefined,
   pod: Partial<k8s.PodSpec>,
   container: Partial<k8s.Container>,
-): FarewellPlan | undefined {
-  const command = container.lifecycle?.preStop?.exec?.command;
-  const graceSeconds = pod.terminationGracePeriodSeconds ?? DEFAULT_GRACE_SECONDS;
-  if (!planned && !command && graceSeconds === DEFAULT_GRACE_SECONDS) return undefined;
+): TerminationPlan | undefined {
+  const preStop = container.lifecycle?.preStop?.exec?.command;
+  const gracePeriodSeconds = pod.terminationGracePeriodSeconds ?? DEFAULT_GRACE_SECONDS;
+  if (!planned && !preStop && gracePeriodSeconds === DEFAULT_GRACE_SECONDS) return undefined;
   return {
-    command,
-    waitSeconds: command ? (planned?.waitSeconds ?? 0) : 0,
+    preStop,
+    preStopSeconds: preStop ? (planned?.preStopSeconds ?? 0) : 0,
     stopSeconds: planned?.stopSeconds ?? 0,
     killedAfterSeconds: planned?.killedAfterSeconds,
-    graceSeconds,
+    gracePeriodSeconds,
   };
 }
 
@@ -397,7 +397,7 @@ function readVolume(plan: WorkloadPlan, planned: VolumePlan, owner: PodOwner): V
     const volume = (owner.spec?.template?.spec?.volumes ?? []).find((candidate) => candidate.name === planned.name);
     return {
       ...planned,
-      durable: volume?.persistentVolumeClaim !== undefined,
+      persistent: volume?.persistentVolumeClaim !== undefined,
       bytes: parseQuantity(volume?.emptyDir?.sizeLimit),
       inMemory: volume?.emptyDir?.medium === 'Memory' ? true : planned.inMemory && false,
     };
@@ -407,7 +407,7 @@ function readVolume(plan: WorkloadPlan, planned: VolumePlan, owner: PodOwner): V
   const storageClass = claim.spec?.storageClassName;
   return {
     ...planned,
-    durable: true,
+    persistent: true,
     bytes: parseQuantity(claim.spec?.resources?.requests?.storage),
     retain: retain === (planned.retain ?? true) ? planned.retain : retain,
     storageClass:
@@ -430,9 +430,9 @@ function readPlacement(
     selectsLabels(term?.labelSelector, podLabels);
   const findDomain = (key: string) => [Domain.HOST, Domain.ZONE].find((over) => topologyKey(plan, over) === key);
   const found: PlacementPlan[] = [];
-  const addPlacement = (key: string, atMost: number, hard: boolean) => {
-    const over = findDomain(key);
-    if (over) found.push({ over, atMost, hard });
+  const addPlacement = (key: string, maxPods: number, required: boolean) => {
+    const domain = findDomain(key);
+    if (domain) found.push({ domain, maxPods, required });
   };
 
   const antiAffinity = template.spec?.affinity?.podAntiAffinity ?? {};
@@ -443,7 +443,7 @@ function readPlacement(
     if (selectsOwnPods(term)) addPlacement(term.topologyKey, 1, false);
   }
   for (const constraint of template.spec?.topologySpreadConstraints ?? []) {
-    const over = findDomain(constraint.topologyKey) ?? FALLBACK_PLACEMENT.over;
+    const over = findDomain(constraint.topologyKey) ?? FALLBACK_PLACEMENT.domain;
     const hard = constraint.whenUnsatisfiable !== 'ScheduleAnyway';
     // if minDomains is not larger than the number of domains, the skew is relative to the emptiest one and there is no
     // fixed limit
@@ -466,7 +466,7 @@ function readPlacement(
   const planned = component.placement;
   const comparisonKey = (placements: PlacementPlan[]) =>
     placements
-      .map(({ over, atMost, hard }) => `${over} ${atMost} ${hard}`)
+      .map(({ domain, maxPods, required }) => `${domain} ${maxPods} ${required}`)
       .sort()
       .join();
   return comparisonKey(found) === comparisonKey(planned ?? []) ? planned : found;
@@ -479,7 +479,7 @@ function readPlacement(
 function readOnOneNode(plan: WorkloadPlan, find: FindObject): string[] | undefined {
   const templateOf = (name: string) => {
     const component = plan.components.find((each) => each.name === name)!;
-    return find(OWNER_KINDS[component.life], podOwnerName(plan, component))?.spec?.template;
+    return find(OWNER_KINDS[component.kind], podOwnerName(plan, component))?.spec?.template;
   };
   const templates = (plan.onOneNode ?? []).flatMap((name) => templateOf(name) ?? []);
   const colocatesAll = ({ topologyKey: key, labelSelector }: k8s.PodAffinityTerm) =>
@@ -492,46 +492,44 @@ function readOnOneNode(plan: WorkloadPlan, find: FindObject): string[] | undefin
   });
 }
 
-// ---- budgets
+// ---- PDBs
 
-function readBudgets(
+function readPdbs(
   plan: WorkloadPlan,
   components: ComponentPlan[],
   objects: Manifest[],
   find: FindObject,
   report: ReportConflict,
-): BudgetPlan[] {
+): PdbPlan[] {
   const podLabels = (component: ComponentPlan) =>
-    find(OWNER_KINDS[component.life], podOwnerName(plan, component))?.spec?.template?.metadata?.labels ?? {};
-  return filterByKind('PodDisruptionBudget', objects).flatMap((budget): BudgetPlan[] => {
-    const selected = components.filter((component) => selectsLabels(budget.spec?.selector, podLabels(component)));
+    find(OWNER_KINDS[component.kind], podOwnerName(plan, component))?.spec?.template?.metadata?.labels ?? {};
+  return filterByKind('PodDisruptionBudget', objects).flatMap((pdb): PdbPlan[] => {
+    const selected = components.filter((component) => selectsLabels(pdb.spec?.selector, podLabels(component)));
     if (selected.length === 0) {
       report(
-        budget,
+        pdb,
         'spec.selector',
-        budget.spec?.selector,
+        pdb.spec?.selector,
         'a selector that matches pods, because the PDB protects nothing otherwise',
         'servesDuringMaintenance',
       );
       return [];
     }
     const names = selected.map((component) => component.name);
-    const planned = plan.budgets.find(
-      ({ components: theirs }) => [...theirs].sort().join() === [...names].sort().join(),
-    );
+    const planned = plan.pdbs.find(({ components: theirs }) => [...theirs].sort().join() === [...names].sort().join());
     const pods = selected.reduce((sum, component) => sum + component.replicas, 0);
     return [
       {
         ...planned,
         components: planned?.components ?? names,
-        maxUnavailable: allowedEvictions(budget.spec ?? {}, pods),
+        maxUnavailable: allowedEvictions(pdb.spec ?? {}, pods),
       },
     ];
   });
 }
 
 /**
- * Returns the number of evictions that a budget allows while all pods are healthy. Kubernetes rounds percentages up.
+ * Returns the number of evictions that a PDB allows while all pods are healthy. Kubernetes rounds percentages up.
  */
 function allowedEvictions({ maxUnavailable, minAvailable }: k8s.PodDisruptionBudgetSpec, pods: number): number {
   const count = (value: number | string) =>

@@ -4,12 +4,12 @@ import { escapeDollars, escapeExceptReferences, inReferenceOrder } from './varia
 import { refuse } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
 import {
-  ComponentLife,
+  ComponentKind,
   ComponentPlan,
-  DoneWhen,
-  PodFact,
-  PodPlan,
-  SecretVariablePlan,
+  SuccessPolicy,
+  PodField,
+  PodOptions,
+  SecretVariable,
   WorkloadPlan,
 } from '../../../core/plan';
 import { withoutShadowedVariables } from '../../../core/platform/defaults';
@@ -32,12 +32,12 @@ export function envVars(
     .map(([name, value]): k8s.EnvVar => ({ name, value: render(value, name) || undefined }));
 }
 
-export function secretVariable({ name, secretName, key }: SecretVariablePlan): k8s.EnvVar {
+export function secretVariable({ name, secretName, key }: SecretVariable): k8s.EnvVar {
   return { name, valueFrom: { secretKeyRef: { key, name: secretName } } };
 }
 
 /** Renders all of the user's variables, for containers in which the library sets none. */
-export function addedVariables(pod: PodPlan | undefined): k8s.EnvVar[] {
+export function addedVariables(pod: PodOptions | undefined): k8s.EnvVar[] {
   const secretVariables = (pod?.secretVariables ?? []).map(secretVariable);
   return inReferenceOrder([...envVars(pod?.environment, escapeExceptReferences), ...secretVariables]);
 }
@@ -47,8 +47,8 @@ export function mergeEnvVars(
   path: string,
   part: string,
   systemVariables: Record<string, string> = {},
-  pod: PodPlan | undefined,
-  systemSecrets: SecretVariablePlan[] = [],
+  pod: PodOptions | undefined,
+  systemSecrets: SecretVariable[] = [],
 ): k8s.EnvVar[] {
   checkVariables(path, part, systemVariables, pod?.environment);
   return inReferenceOrder([
@@ -99,10 +99,10 @@ const INDEX_ENV_VAR: k8s.EnvVar = {
   },
 };
 
-const POD_FIELD_PATHS: Record<PodFact, string> = {
-  [PodFact.NAME]: 'metadata.name',
-  [PodFact.ADDRESS]: 'status.podIP',
-  [PodFact.JOB]: "metadata.labels['batch.kubernetes.io/job-name']",
+const POD_FIELD_PATHS: Record<PodField, string> = {
+  [PodField.NAME]: 'metadata.name',
+  [PodField.IP]: 'status.podIP',
+  [PodField.JOB_NAME]: "metadata.labels['batch.kubernetes.io/job-name']",
 };
 
 /** Renders a variable with the value of a field of the pod. */
@@ -123,7 +123,7 @@ export function containerEnvironment(path: string, plan: WorkloadPlan, component
       path,
       what: `indexedEnvironment of ${part}`,
       got: `${indexed[0][0]} of a component without an index for each pod`,
-      expected: `a component with the life ${ComponentLife.RUN_TO_COMPLETION} and the finish condition ${DoneWhen.ALL} or ${DoneWhen.FIRST}`,
+      expected: `a component with the life ${ComponentKind.JOB} and the finish condition ${SuccessPolicy.ALL} or ${SuccessPolicy.FIRST}`,
       change: 'calculate the value in a script of the component',
     });
   }
@@ -134,7 +134,7 @@ export function containerEnvironment(path: string, plan: WorkloadPlan, component
     ...lateReferenceVariables(component),
   };
   const reservedNames = [
-    ...Object.keys({ ...systemVariables, ...component.podVariables }),
+    ...Object.keys({ ...systemVariables, ...component.fieldRefs }),
     ...systemSecrets.map(({ name }) => name),
   ];
   const pod = withoutShadowedVariables(plan.site, component.pod, reservedNames);
@@ -155,10 +155,10 @@ export function containerEnvironment(path: string, plan: WorkloadPlan, component
       ),
     })),
     ...secretVariables.map(secretVariable),
-    ...Object.entries(component.podVariables ?? {}).map(([name, fact]) => fieldVariable(name, POD_FIELD_PATHS[fact])),
+    ...Object.entries(component.fieldRefs ?? {}).map(([name, fact]) => fieldVariable(name, POD_FIELD_PATHS[fact])),
   ].sort((a, b) => (a.name < b.name ? -1 : 1));
   const jobNameVariables = needsJobName(component)
-    ? [fieldVariable(JOB_NAME_VARIABLE, POD_FIELD_PATHS[PodFact.JOB])]
+    ? [fieldVariable(JOB_NAME_VARIABLE, POD_FIELD_PATHS[PodField.JOB_NAME])]
     : [];
   const refersToIndex =
     hasIndexes(component) && referencedNames(...Object.values(pod?.environment ?? {})).includes(INDEX_ENV_VAR.name);

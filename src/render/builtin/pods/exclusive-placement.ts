@@ -21,8 +21,8 @@ function exclusiveLabelValue({ namespaceName, name }: WorkloadPlan): string {
 }
 
 /** Returns the label of the pods that the terms select. */
-export function exclusiveLabels(plan: WorkloadPlan, { exclusiveBy }: ComponentPlan): Record<string, string> {
-  return exclusiveBy === undefined ? {} : { [EXCLUSIVE_LABEL]: exclusiveLabelValue(plan) };
+export function exclusiveLabels(plan: WorkloadPlan, { exclusiveTopologyKey }: ComponentPlan): Record<string, string> {
+  return exclusiveTopologyKey === undefined ? {} : { [EXCLUSIVE_LABEL]: exclusiveLabelValue(plan) };
 }
 
 /**

@@ -13,7 +13,7 @@ const SHELL_VARIABLE = /^[A-Za-z_]\w*$/;
 
 /** Returns the names of the variables that a script or a controller sets, and to which the user's texts refer. */
 export function lateNames(component: ComponentPlan): string[] {
-  const { command = [], userWords = 0, entryPointArgs = [], pod, ranks, sweep } = component;
+  const { command = [], userWords = 0, args = [], pod, ranks, sweep } = component;
   const roles = ranks && ranks.roles.length > 1 ? ranks.roles : [];
   const names = [
     ...(component.lateVariables ?? []),
@@ -23,7 +23,7 @@ export function lateNames(component: ComponentPlan): string[] {
   ];
   if (names.length === 0) return [];
   const words = command.slice(command.length - userWords);
-  const referenced = new Set(referencedNames(...words, ...entryPointArgs, ...Object.values(pod?.environment ?? {})));
+  const referenced = new Set(referencedNames(...words, ...args, ...Object.values(pod?.environment ?? {})));
   return [...new Set(names)].filter((name) => referenced.has(name)).sort();
 }
 

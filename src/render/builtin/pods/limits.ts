@@ -39,10 +39,10 @@ export function withDiskLimit<Resources extends k8s.ResourceRequirements | undef
 ): Resources | k8s.ResourceRequirements {
   const { limits, requests }: k8s.ResourceRequirements = resources ?? {};
   if (!admission?.limits || limits?.[EPHEMERAL_STORAGE] !== undefined) return resources;
-  const { diskBytes } = admission.limits;
-  const requested = parseQuantity(requests?.[EPHEMERAL_STORAGE]) ?? diskBytes;
-  const limit = Math.max(requested, diskBytes + volumeBytes);
-  const request = admission.mostDiskBytes === undefined ? requested : limit;
+  const { ephemeralStorageBytes } = admission.limits;
+  const requested = parseQuantity(requests?.[EPHEMERAL_STORAGE]) ?? ephemeralStorageBytes;
+  const limit = Math.max(requested, ephemeralStorageBytes + volumeBytes);
+  const request = admission.maxEphemeralStorageBytes === undefined ? requested : limit;
   return {
     ...resources,
     limits: { ...limits, [EPHEMERAL_STORAGE]: byteQuantity(limit) },
@@ -83,7 +83,7 @@ export function withPodLimits(site: SitePlan, spec: k8s.PodSpec): k8s.PodSpec {
 /** Returns the declared sizes of a component's volumes on the node's disk, for pods that an operator creates. */
 export function nodeDiskVolumeBytes({ volumes = [] }: ComponentPlan): number {
   return volumes
-    .filter(({ durable, inMemory }) => !durable && !inMemory)
+    .filter(({ persistent, inMemory }) => !persistent && !inMemory)
     .reduce((sum, volume) => sum + (volume.bytes ?? 0), 0);
 }
 

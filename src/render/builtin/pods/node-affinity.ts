@@ -1,5 +1,5 @@
 import type * as k8s from '../../../core/manifests/k8s';
-import { NodeRequirementPlan } from '../../../core/plan';
+import { NodeSelectorRequirement } from '../../../core/plan';
 import { orNone } from '../../../core/plan/absent';
 
 /**
@@ -8,7 +8,7 @@ import { orNone } from '../../../core/plan/absent';
  */
 export function withNodeRequirements(
   affinity: k8s.Affinity | undefined,
-  requirements: NodeRequirementPlan[] = [],
+  requirements: NodeSelectorRequirement[] = [],
 ): k8s.Affinity | undefined {
   if (requirements.length === 0) return affinity;
   const added = requirements.map(({ key, operator, values }): k8s.NodeSelectorRequirement => ({

@@ -1,12 +1,12 @@
 import { exclusiveAffinity } from './exclusive-placement';
 import type * as k8s from '../../../core/manifests/k8s';
 import {
-  ComponentLife,
+  ComponentKind,
   ComponentPlan,
   Domain,
   PlacementPlan,
   SitePlan,
-  UpdateOrder,
+  UpdateStrategy,
   WorkloadPlan,
 } from '../../../core/plan';
 import { KARPENTER_SPOT } from '../../../core/props/nodes';
@@ -26,8 +26,8 @@ export function unreachableMinDomains(plan: WorkloadPlan, over: Domain, replicas
   return over === Domain.ZONE && plan.site.zones.length > 0 ? plan.site.zones.length + 1 : replicas + 1;
 }
 
-function minDomains(plan: WorkloadPlan, { even, over }: PlacementPlan, replicas: number): number {
-  return even ? plan.site.zones.length : unreachableMinDomains(plan, over, replicas);
+function minDomains(plan: WorkloadPlan, { even, domain }: PlacementPlan, replicas: number): number {
+  return even ? plan.site.zones.length : unreachableMinDomains(plan, domain, replicas);
 }
 
 export function topologyKey(plan: WorkloadPlan, over: Domain): string {
@@ -40,18 +40,18 @@ export function topologyKey(plan: WorkloadPlan, over: Domain): string {
  * separates them.
  */
 function rollsBySurge(component: ComponentPlan): boolean {
-  return component.life === ComponentLife.STATELESS && component.update.order === UpdateOrder.SURGE;
+  return component.kind === ComponentKind.DEPLOYMENT && component.update.strategy === UpdateStrategy.SURGE;
 }
 
 /** A limit of one pod per node is rendered as anti-affinity, which more tools support. */
 function rendersAsAntiAffinity(component: ComponentPlan, placement: PlacementPlan): boolean {
-  return placement.over === Domain.HOST && placement.atMost === 1 && !rollsBySurge(component);
+  return placement.domain === Domain.HOST && placement.maxPods === 1 && !rollsBySurge(component);
 }
 
 /** Whether the pods of a component are kept apart by anti-affinity. */
 export function hasAntiAffinity(component: ComponentPlan): boolean {
   return (
-    component.exclusiveBy !== undefined ||
+    component.exclusiveTopologyKey !== undefined ||
     (component.placement ?? []).some((placement) => rendersAsAntiAffinity(component, placement))
   );
 }
@@ -63,7 +63,7 @@ function affinityTerm(
 ): k8s.PodAffinityTerm {
   return {
     labelSelector: { matchLabels },
-    topologyKey: topologyKey(plan, placement.over),
+    topologyKey: topologyKey(plan, placement.domain),
   };
 }
 
@@ -73,8 +73,8 @@ function podAntiAffinity(
   labels: Record<string, string>,
 ): k8s.PodAntiAffinity | undefined {
   const onePerNode = (component.placement ?? []).filter((placement) => rendersAsAntiAffinity(component, placement));
-  const hard = onePerNode.filter((placement) => placement.hard);
-  const soft = onePerNode.filter((placement) => !placement.hard);
+  const hard = onePerNode.filter((placement) => placement.required);
+  const soft = onePerNode.filter((placement) => !placement.required);
   if (onePerNode.length === 0) return undefined;
   return {
     preferredDuringSchedulingIgnoredDuringExecution:
@@ -92,11 +92,12 @@ function podAntiAffinity(
  */
 function podAffinity(
   plan: WorkloadPlan,
-  { name, togetherBy }: ComponentPlan,
+  { name, affinityTopologyKey }: ComponentPlan,
   labels: Record<string, string>,
 ): k8s.PodAffinity | undefined {
   const terms: k8s.PodAffinityTerm[] = [];
-  if (togetherBy !== undefined) terms.push({ labelSelector: { matchLabels: labels }, topologyKey: togetherBy });
+  if (affinityTopologyKey !== undefined)
+    terms.push({ labelSelector: { matchLabels: labels }, topologyKey: affinityTopologyKey });
   if (plan.onOneNode?.includes(name)) {
     terms.push({
       labelSelector: componentsSelector(plan, plan.onOneNode),
@@ -113,7 +114,7 @@ function podAffinity(
 function nodeAffinity({ site }: WorkloadPlan, component: ComponentPlan): k8s.NodeAffinity | undefined {
   const byZone =
     site.zones.length > 0 &&
-    (component.placement ?? []).some((placement) => placement.hard && placement.over === Domain.ZONE);
+    (component.placement ?? []).some((placement) => placement.required && placement.domain === Domain.ZONE);
   const zones: k8s.NodeSelectorRequirement[] = byZone
     ? [{ key: site.zoneLabel, operator: 'In', values: [...site.zones].sort() }]
     : [];
@@ -155,8 +156,8 @@ export function affinity(
 ): k8s.Affinity | undefined {
   const planned = { nodeAffinity: nodeAffinity(plan, component) };
   const nodes = withNodeRequirements(planned, component.pod?.nodeAffinity)?.nodeAffinity;
-  if (component.exclusiveBy !== undefined) {
-    return { nodeAffinity: nodes, ...exclusiveAffinity(plan, component.exclusiveBy) };
+  if (component.exclusiveTopologyKey !== undefined) {
+    return { nodeAffinity: nodes, ...exclusiveAffinity(plan, component.exclusiveTopologyKey) };
   }
   const pods = podAntiAffinity(plan, component, labels);
   const together = podAffinity(plan, component, labels);
@@ -173,10 +174,10 @@ export function topologySpread(
     .map((placement): k8s.TopologySpreadConstraint => ({
       labelSelector: { matchLabels: labels },
       matchLabelKeys: rollsBySurge(component) ? ['pod-template-hash'] : undefined,
-      maxSkew: placement.even ? 1 : placement.atMost,
-      minDomains: placement.hard ? minDomains(plan, placement, component.replicas) : undefined,
-      topologyKey: topologyKey(plan, placement.over),
-      whenUnsatisfiable: placement.hard ? 'DoNotSchedule' : 'ScheduleAnyway',
+      maxSkew: placement.even ? 1 : placement.maxPods,
+      minDomains: placement.required ? minDomains(plan, placement, component.replicas) : undefined,
+      topologyKey: topologyKey(plan, placement.domain),
+      whenUnsatisfiable: placement.required ? 'DoNotSchedule' : 'ScheduleAnyway',
     }));
   return constraints.length > 0 ? constraints : undefined;
 }

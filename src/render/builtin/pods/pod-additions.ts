@@ -3,9 +3,9 @@ import { withNodeRequirements } from './node-affinity';
 import { restrictedSecurity } from './pod-security';
 import { Problem, refuse, refuseOrWarn } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
-import { PodPlan, SitePlan, TolerationPlan } from '../../../core/plan';
+import { PodOptions, SitePlan, Toleration } from '../../../core/plan';
 
-export function toleration({ key, value, effect }: TolerationPlan): k8s.Toleration {
+export function toleration({ key, value, effect }: Toleration): k8s.Toleration {
   return {
     effect,
     key,
@@ -16,7 +16,7 @@ export function toleration({ key, value, effect }: TolerationPlan): k8s.Tolerati
 
 /** Returns the user's additions to the spec of a pod. */
 export function podSpecAdditions(
-  pod: PodPlan | undefined,
+  pod: PodOptions | undefined,
 ): Pick<k8s.PodSpec, 'affinity' | 'imagePullSecrets' | 'nodeSelector' | 'priorityClassName' | 'tolerations'> {
   const nonEmpty = <T>(items: T[] | undefined) => (items && items.length > 0 ? items : undefined);
   return {
@@ -29,7 +29,7 @@ export function podSpecAdditions(
 }
 
 /** Returns the user's init containers and native sidecars. */
-export function addedInitContainers(pod: PodPlan | undefined): k8s.Container[] {
+export function addedInitContainers(pod: PodOptions | undefined): k8s.Container[] {
   return (pod?.addedInitContainers ?? []).map((container) => ({
     ...container,
     securityContext: container.securityContext ?? restrictedSecurity(),
@@ -37,7 +37,7 @@ export function addedInitContainers(pod: PodPlan | undefined): k8s.Container[] {
 }
 
 /** Returns the spec of a pod with the user's pull policy in all containers that have none. */
-export function withPullPolicy(pod: PodPlan | undefined, spec: k8s.PodSpec): k8s.PodSpec {
+export function withPullPolicy(pod: PodOptions | undefined, spec: k8s.PodSpec): k8s.PodSpec {
   const policy = pullPolicy(pod);
   if (policy === undefined) return spec;
   const withPolicy = (container: k8s.Container) => ({
@@ -48,7 +48,7 @@ export function withPullPolicy(pod: PodPlan | undefined, spec: k8s.PodSpec): k8s
 }
 
 /** Returns the user's pull policy, which was checked with the prop `pods`. */
-export function pullPolicy(pod: PodPlan | undefined): k8s.Container['imagePullPolicy'] {
+export function pullPolicy(pod: PodOptions | undefined): k8s.Container['imagePullPolicy'] {
   return pod?.pullImages as k8s.Container['imagePullPolicy'];
 }
 
@@ -59,7 +59,7 @@ export function pullPolicy(pod: PodPlan | undefined): k8s.Container['imagePullPo
 export function checkNoPullPolicy(
   path: string,
   site: SitePlan,
-  pod: PodPlan | undefined,
+  pod: PodOptions | undefined,
   reason: Pick<Problem, 'problem' | 'change'>,
 ): void {
   if (pod?.pullImages === undefined) return;
@@ -72,7 +72,7 @@ export function mergePodLabels(
   path: string,
   part: string,
   libraryLabels: Record<string, string>,
-  pod: PodPlan | undefined,
+  pod: PodOptions | undefined,
 ): Record<string, string> {
   const reservedKey = Object.keys(pod?.labels ?? {}).find((key) => RESERVED_LABELS.includes(key));
   if (reservedKey !== undefined) {
@@ -92,7 +92,7 @@ export function mergePodAnnotations(
   path: string,
   part: string,
   libraryAnnotations: Record<string, string>,
-  pod: PodPlan | undefined,
+  pod: PodOptions | undefined,
 ): Record<string, string> | undefined {
   const reservedKey = Object.keys(pod?.annotations ?? {}).find((key) => key.startsWith('cdk8s-data/'));
   if (reservedKey !== undefined) {

@@ -10,7 +10,7 @@ import { withPodNameReference } from './pod-name';
 import { containerSecurity, podSecurity } from './pod-security';
 import { refuse } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
-import { CheckPlan, ComponentLife, ComponentPlan, ResourcePlan, WorkloadPlan } from '../../../core/plan';
+import { ProbePlan, ComponentKind, ComponentPlan, ResourcePlan, WorkloadPlan } from '../../../core/plan';
 import { orNone } from '../../../core/plan/absent';
 import { borrowedMount, borrowedVolume, copyFileContainer } from '../init-containers/borrowed-files';
 import { withCaBundle } from '../init-containers/ca-bundle';
@@ -66,15 +66,16 @@ export function hasPermissions(component: ComponentPlan): boolean {
 
 /** Renders the requests and limits of a container. */
 export function resourceRequirements(plan: ResourcePlan): k8s.ResourceRequirements {
-  const disk = plan.diskBytes === undefined ? {} : { 'ephemeral-storage': byteQuantity(plan.diskBytes) };
+  const disk =
+    plan.ephemeralStorageBytes === undefined ? {} : { 'ephemeral-storage': byteQuantity(plan.ephemeralStorageBytes) };
   return {
     limits: {
-      ...plan.devices,
+      ...plan.extendedResources,
       cpu: plan.cpuLimitMillis === undefined ? undefined : cpuQuantity(plan.cpuLimitMillis),
       memory: byteQuantity(plan.memoryBytes),
     },
     requests: {
-      ...plan.devices,
+      ...plan.extendedResources,
       ...disk,
       cpu: plan.cpuMillis === undefined ? undefined : cpuQuantity(plan.cpuMillis),
       memory: byteQuantity(plan.memoryRequestBytes ?? plan.memoryBytes),
@@ -82,14 +83,14 @@ export function resourceRequirements(plan: ResourcePlan): k8s.ResourceRequiremen
   };
 }
 
-function probe(check: CheckPlan | undefined): k8s.Probe | undefined {
+function probe(check: ProbePlan | undefined): k8s.Probe | undefined {
   return (
     check && {
-      exec: check.http ? undefined : { command: check.command.map(escapeDollars) },
-      failureThreshold: check.failures ?? 3,
-      httpGet: check.http && { path: check.http.path, port: check.http.port },
-      periodSeconds: check.everySeconds,
-      terminationGracePeriodSeconds: check.graceSeconds,
+      exec: check.httpGet ? undefined : { command: check.command.map(escapeDollars) },
+      failureThreshold: check.failureThreshold ?? 3,
+      httpGet: check.httpGet && { path: check.httpGet.path, port: check.httpGet.port },
+      periodSeconds: check.periodSeconds,
+      terminationGracePeriodSeconds: check.terminationGracePeriodSeconds,
       timeoutSeconds: check.timeoutSeconds,
     }
   );
@@ -110,7 +111,7 @@ function mainContainer(
   component: ComponentPlan,
   mounts: k8s.VolumeMount[],
 ): k8s.Container {
-  const { farewell, ports } = component;
+  const { termination, ports } = component;
   const env = containerEnvironment(path, plan, {
     ...component,
     environment: { ...component.environment, ...javaTrustVariables(component) },
@@ -119,36 +120,49 @@ function mainContainer(
     name: component.name,
     image: component.image,
     command: renderCommand(component, podCommand(path, component)),
-    args: orNone((component.entryPointArgs ?? []).map(userTextRenderer(component))),
+    args: orNone((component.args ?? []).map(userTextRenderer(component))),
     env: env.length > 0 ? env : undefined,
-    lifecycle: farewell?.command && { preStop: { exec: { command: farewell.command } } },
-    livenessProbe: probe(component.alive ?? stallProbe(component)),
+    lifecycle: termination?.preStop && { preStop: { exec: { command: termination.preStop } } },
+    livenessProbe: probe(component.livenessProbe ?? stallProbe(component)),
     ports:
       ports.length > 0
-        ? ports.map((port): k8s.ContainerPort => ({ name: port.name, containerPort: port.number, protocol: 'TCP' }))
+        ? ports.map((port): k8s.ContainerPort => ({
+            name: port.name,
+            containerPort: port.containerPort,
+            protocol: 'TCP',
+          }))
         : undefined,
-    readinessProbe: probe(component.gate),
+    readinessProbe: probe(component.readinessProbe),
     resources: resourceRequirements(component.resources),
     securityContext: containerSecurity(),
     volumeMounts: mounts,
-    workingDir: component.workingDirectory,
+    workingDir: component.workingDir,
   };
 }
 
-function companionContainers(
+function sidecarContainers(
   path: string,
   component: ComponentPlan,
   { env, volumeMounts }: k8s.Container,
 ): k8s.Container[] {
-  return (component.companions ?? []).map(
-    ({ name, image = component.image, command, memoryBytes, cpuMillis, isolated, gate, alive }): k8s.Container => {
-      if (component.life === ComponentLife.RUN_TO_COMPLETION) {
+  return (component.sidecars ?? []).map(
+    ({
+      name,
+      image = component.image,
+      command,
+      memoryBytes,
+      cpuMillis,
+      isolated,
+      readinessProbe,
+      livenessProbe,
+    }): k8s.Container => {
+      if (component.kind === ComponentKind.JOB) {
         refuse({
           path,
-          what: `companions of ${component.name}`,
+          what: `sidecars of ${component.name}`,
           got: name,
           expected: 'none, because the Job would never end',
-          change: 'remove companions',
+          change: 'remove sidecars',
         });
       }
       return {
@@ -156,8 +170,8 @@ function companionContainers(
         image,
         command: command.map((word) => withPodNameReference(component, word)),
         env: isolated ? orNone(isolated.secretVariables.map(secretVariable)) : env,
-        livenessProbe: probe(alive),
-        readinessProbe: probe(gate),
+        livenessProbe: probe(livenessProbe),
+        readinessProbe: probe(readinessProbe),
         resources: resourceRequirements({ memoryBytes, cpuMillis }),
         securityContext: containerSecurity(),
         volumeMounts: isolated ? orNone(isolated.secrets.map(secretMount)) : volumeMounts,
@@ -169,7 +183,7 @@ function companionContainers(
 function checkContainerNames(path: string, component: ComponentPlan, initContainers: k8s.Container[]): void {
   const names = [...new Set([component.name, 'prepare', ...initContainers.map(({ name }) => name)])];
   const added = addedInitContainers(component.pod);
-  for (const sidecar of [...(component.companions ?? []), ...(component.pod?.sidecars ?? []), ...added]) {
+  for (const sidecar of [...(component.sidecars ?? []), ...(component.pod?.sidecars ?? []), ...added]) {
     if (typeof sidecar?.name !== 'string' || names.includes(sidecar.name)) {
       refuse({
         path,
@@ -190,7 +204,7 @@ export function podTemplate(path: string, plan: WorkloadPlan, component: Compone
   const declaredVolumes = component.volumes ?? [];
   const secrets = component.secrets ?? [];
   const borrowed = component.borrowed ?? [];
-  const { configs = [], nodeFolders = [] } = component;
+  const { configMaps = [], hostPaths = [] } = component;
   const shared = sharedVolumes(component.shared ?? []);
   const needsTmpVolume = !declaredVolumes.some((volume) => volume.path === '/tmp');
   const live = liveFiles(path, plan, component);
@@ -211,9 +225,9 @@ export function podTemplate(path: string, plan: WorkloadPlan, component: Compone
     ...borrowed.map(borrowedVolume),
     ...trust.volumes,
     ...secrets.map(secretVolume),
-    ...(component.companions ?? []).flatMap(({ isolated }) => isolated?.secrets ?? []).map(secretVolume),
-    ...configs.map(configMapVolume),
-    ...nodeFolders.map(nodeFolderVolume),
+    ...(component.sidecars ?? []).flatMap(({ isolated }) => isolated?.secrets ?? []).map(secretVolume),
+    ...configMaps.map(configMapVolume),
+    ...hostPaths.map(nodeFolderVolume),
     ...passwd.volumes,
     ...workingFiles.volumes,
     ...addedVolumes(component.pod),
@@ -229,8 +243,8 @@ export function podTemplate(path: string, plan: WorkloadPlan, component: Compone
     ...borrowed.map(borrowedMount),
     ...trust.mounts,
     ...secrets.map(secretMount),
-    ...configs.map(configMapMount),
-    ...nodeFolders.map(nodeFolderMount),
+    ...configMaps.map(configMapMount),
+    ...hostPaths.map(nodeFolderMount),
     ...(usesApiServer ? [apiAccessMount()] : []),
     ...passwd.mounts,
     ...addedMounts(component.pod),
@@ -285,14 +299,14 @@ export function podTemplate(path: string, plan: WorkloadPlan, component: Compone
         affinity: affinity(plan, component),
         // the user's ServiceAccount decides about its token
         automountServiceAccountToken: component.pod?.existingServiceAccount === undefined ? false : undefined,
-        containers: [main, ...companionContainers(path, component, main), ...(component.pod?.sidecars ?? [])],
+        containers: [main, ...sidecarContainers(path, component, main), ...(component.pod?.sidecars ?? [])],
         // otherwise Kubernetes sets variables for each Service of the namespace, which many images read as settings
         enableServiceLinks: false,
         initContainers: orNone([...initContainers, ...addedInitContainers(component.pod)]),
-        schedulerName: plan.queue?.scheduler,
-        securityContext: podSecurity(path, plan.site, component.name, component.user),
+        schedulerName: plan.queue?.schedulerName,
+        securityContext: podSecurity(path, plan.site, component.name, component.runAsUser),
         serviceAccountName: serviceAccountName(plan, component.name),
-        terminationGracePeriodSeconds: component.farewell?.graceSeconds,
+        terminationGracePeriodSeconds: component.termination?.gracePeriodSeconds,
         topologySpreadConstraints: topologySpread(plan, component),
         volumes: orNone(volumes),
       }),
@@ -315,7 +329,7 @@ function liveFiles(
     .map(({ name }) => name)
     .sort();
   if (names.length === 0 || component.filesPath !== undefined) return { volumes: [], mounts: [] };
-  if (component.life === ComponentLife.RUN_TO_COMPLETION) {
+  if (component.kind === ComponentKind.JOB) {
     refuse({
       path,
       what: `file ${names[0]} of ${component.name}`,

@@ -1,5 +1,5 @@
 import type * as k8s from '../../../core/manifests/k8s';
-import { ComponentPlan, IdentityPlan, WorkloadPlan } from '../../../core/plan';
+import { ComponentPlan, CloudIdentity, WorkloadPlan } from '../../../core/plan';
 import { crossRunMetadata } from '../manifest';
 import { serviceAccountName } from '../names';
 
@@ -7,7 +7,7 @@ import { serviceAccountName } from '../names';
  * Renders a separate ServiceAccount for each component and task, which all runs of a job share. Pods only get a token
  * if they need the API server.
  */
-export function serviceAccount(plan: WorkloadPlan, part: string, identity?: IdentityPlan): k8s.ServiceAccount {
+export function serviceAccount(plan: WorkloadPlan, part: string, identity?: CloudIdentity): k8s.ServiceAccount {
   return {
     apiVersion: 'v1',
     kind: 'ServiceAccount',

@@ -1,5 +1,5 @@
 import { withSecretOwner } from './secret-owner';
-import { Duty, TaskPlan, TaskWhen, WorkloadPlan } from '../../../core/plan';
+import { Duty, TaskPlan, TaskKind, WorkloadPlan } from '../../../core/plan';
 import { plainScriptText } from '../script-text';
 
 /**
@@ -7,8 +7,8 @@ import { plainScriptText } from '../script-text';
  * Existing Secrets are kept.
  */
 export function passwordsTask(plan: WorkloadPlan, secretNames: string[]): TaskPlan {
-  const { image, user } = plan.components[0];
-  const task = basePasswordsTask(plan.namespaceName, plan.scriptImage ?? image, user);
+  const { image, runAsUser } = plan.components[0];
+  const task = basePasswordsTask(plan.namespaceName, plan.scriptImage ?? image, runAsUser);
   const environment = { ...task.environment, SECRETS: secretNames.map((name) => `${name}\n`).join('') };
   return {
     ...withSecretOwner({ ...task, environment }, plan, secretNames),
@@ -20,14 +20,14 @@ export function passwordsTask(plan: WorkloadPlan, secretNames: string[]): TaskPl
  * The same task without the names of Secrets. A system that calculates passwords adds a script that sources
  * passwords.sh, and calls `withSecretOwner()`.
  */
-export function basePasswordsTask(namespaceName: string, image: string, user: number): TaskPlan {
+export function basePasswordsTask(namespaceName: string, image: string, runAsUser: number): TaskPlan {
   return {
     name: 'passwords',
-    when: TaskWhen.ONCE,
+    kind: TaskKind.JOB,
     duty: Duty.PASSWORDS,
     image,
     command: ['bash', '/etc/task/files/passwords.sh'],
-    user,
+    runAsUser,
     memoryBytes: 64 * 1024 * 1024,
     cpuMillis: 50,
     temporaryBytes: 16 * 1024 * 1024, // the shell's here-strings
@@ -40,6 +40,6 @@ export function basePasswordsTask(namespaceName: string, image: string, user: nu
     files: ['kube-api.sh', 'passwords.sh'].map((name) => ({ name, content: plainScriptText(name) })),
     // `create` can't be limited to names, but it does not allow reading or changing Secrets
     permissions: [{ apiGroup: '', resource: 'secrets', verbs: ['create'] }],
-    closed: true,
+    deniesIngress: true,
   };
 }

@@ -1,4 +1,4 @@
-import { FilePlan, PermissionPlan, WorkloadPlan } from '../../../core/plan';
+import { FilePlan, PolicyRule, WorkloadPlan } from '../../../core/plan';
 import { COMPONENT_LABEL, currentJobConfigMapName, INSTANCE_LABEL } from '../names';
 import { plainScriptText } from '../script-text';
 
@@ -13,7 +13,7 @@ interface JobReplacement {
   readonly environment: Record<string, string>;
   /** The scripts for images with bash and openssl. */
   readonly files: FilePlan[];
-  readonly permissions: PermissionPlan[];
+  readonly permissions: PolicyRule[];
 }
 
 /**

@@ -1,4 +1,4 @@
-import { FilePlan, PermissionPlan, TaskPlan } from '../../../core/plan';
+import { FilePlan, PolicyRule, TaskPlan } from '../../../core/plan';
 import { plainScriptText } from '../script-text';
 
 const SCRIPT: FilePlan = { name: 'secret-owner.sh', content: plainScriptText('secret-owner.sh') };
@@ -26,6 +26,6 @@ export function withSecretOwner(task: TaskPlan, { system, name }: SecretOwner, s
   };
 }
 
-function readsSecrets({ resource, verbs, resourceNames }: PermissionPlan): boolean {
+function readsSecrets({ resource, verbs, resourceNames }: PolicyRule): boolean {
   return resource === 'secrets' && verbs.join() === 'get' && resourceNames !== undefined;
 }

@@ -1,6 +1,6 @@
 import { jobReplacement } from './replace-jobs';
 import { refuse } from '../../../core/guarantees/message';
-import { Duty, FilePlan, TaskPlan, TaskWhen, WorkloadPlan } from '../../../core/plan';
+import { Duty, FilePlan, TaskPlan, TaskKind, WorkloadPlan } from '../../../core/plan';
 import { plainScriptText } from '../script-text';
 
 /** Several tasks of the same Job. The renderer treats them as a single task. */
@@ -14,25 +14,25 @@ const RUNNER_SCRIPTS: FilePlan[] = ['task.sh', 'tasks.sh'].map((name) => ({ name
 
 /** Combines the tasks of a Job into one task with the Job's name. */
 export function combineTasks(path: string, plan: WorkloadPlan, job: string, tasks: TaskPlan[]): SharedTask {
-  for (const { name, when, command } of tasks) {
-    if (when === TaskWhen.ONCE && command.join(' ') === `bash /etc/task/files/${name}.sh`) continue;
+  for (const { name, kind, command } of tasks) {
+    if (kind === TaskKind.JOB && command.join(' ') === `bash /etc/task/files/${name}.sh`) continue;
     refuse({
       path,
       what: `job of task ${name}`,
-      got: `"${job}" with ${when === TaskWhen.ONCE ? `the command ${command.join(' ')}` : 'a schedule'}`,
+      got: `"${job}" with ${kind === TaskKind.JOB ? `the command ${command.join(' ')}` : 'a schedule'}`,
       expected: `a task that runs once, with the command bash /etc/task/files/${name}.sh`,
       change: 'remove job, so that the task gets a separate Job',
     });
   }
   const inOrder = [...tasks].sort((a, b) => runOrder(a) - runOrder(b));
   const exclusiveTasks = tasks.filter(({ exclusive }) => exclusive).map(({ name }) => name);
-  const [{ image, user, pod }] = tasks;
+  const [{ image, runAsUser, pod }] = tasks;
   const replacement = exclusiveTasks.length > 0 ? jobReplacement(plan, job, exclusiveTasks[0]) : undefined;
   return {
     name: job,
-    when: TaskWhen.ONCE,
+    kind: TaskKind.JOB,
     image,
-    user,
+    runAsUser,
     pod,
     command: ['bash', '/etc/task/files/tasks.sh', ...inOrder.map(({ name }) => name)],
     memoryBytes: Math.max(...tasks.map(({ memoryBytes }) => memoryBytes)),
@@ -48,8 +48,8 @@ export function combineTasks(path: string, plan: WorkloadPlan, job: string, task
       tasks.flatMap(({ secrets = [] }) => secrets),
       ({ name }) => name,
     ),
-    configs: uniqueBy(
-      tasks.flatMap(({ configs = [] }) => configs),
+    configMaps: uniqueBy(
+      tasks.flatMap(({ configMaps = [] }) => configMaps),
       ({ name }) => name,
     ),
     borrowed: uniqueBy(
@@ -67,9 +67,9 @@ export function combineTasks(path: string, plan: WorkloadPlan, job: string, task
     ),
     stores: tasks.flatMap(({ stores = [] }) => stores),
     destinations: tasks.flatMap(({ destinations = [] }) => destinations),
-    leaves: tasks.flatMap(({ leaves = [] }) => leaves),
+    createdConfigMaps: tasks.flatMap(({ createdConfigMaps = [] }) => createdConfigMaps),
     exclusive: exclusiveTasks.length > 0,
-    closed: tasks.some(({ closed }) => closed),
+    deniesIngress: tasks.some(({ deniesIngress }) => deniesIngress),
     exclusiveTasks,
   };
 }

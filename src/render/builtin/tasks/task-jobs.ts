@@ -12,7 +12,7 @@ import type * as k8s from '../../../core/manifests/k8s';
 import { lazy } from '../../../core/manifests/write/lazy';
 import { PlannedObject } from '../../../core/manifests/write/planned-object';
 import { cachedWhileReading } from '../../../core/manifests/write/read-cache';
-import { TaskPlan, TaskWhen, WorkloadPlan } from '../../../core/plan';
+import { TaskPlan, TaskKind, WorkloadPlan } from '../../../core/plan';
 import { cronJob } from '../jobs/cron-job';
 import { egressPolicy, workloadPodLabels, taskEgressSource } from '../networking/egress/policy';
 import { denyIngressPolicy } from '../networking/network-policy';
@@ -70,7 +70,7 @@ export class TaskJobs {
   private addJob(name: string, tasks: (() => TaskPlan)[], combine: (parts: TaskPlan[]) => TaskPlan): PlannedObject {
     const produce = () => tasks.map((task) => task());
     const initialTask = combine(produce());
-    const scheduled = initialTask.when === TaskWhen.SCHEDULE;
+    const scheduled = initialTask.kind === TaskKind.CRON_JOB;
     const combineCached = memoizeLast((parts: TaskPlan[]) => this.checkSameShape(name, initialTask, combine(parts)));
     const currentTask = cachedWhileReading(() => combineCached(produce()));
     checkTaskName(this.path, this.plan, name, scheduled);
@@ -96,7 +96,7 @@ export class TaskJobs {
       const rules = lazy(() => currentTask().permissions!.map(policyRule));
       for (const manifest of roleAndBinding(this.plan, name, baseName, rules)) this.rendered.add(manifest);
     }
-    if (initialTask.closed) this.rendered.add(denyIngressPolicy(this.plan, name));
+    if (initialTask.deniesIngress) this.rendered.add(denyIngressPolicy(this.plan, name));
     this.addEgress(name);
     // A run must always find the scripts that it was created with, also after a retry.
     if (initialTask.files.length > 0 && commonFiles === undefined) {
@@ -191,8 +191,8 @@ export class TaskJobs {
 
   /** Returns the task. @throws if later declarations have changed which objects it needs */
   private checkSameShape(name: string, initialTask: TaskPlan, task: TaskPlan): TaskPlan {
-    const describeShape = ({ when, permissions, files, exclusive }: TaskPlan) =>
-      `${when}${exclusive ? ', exclusive' : ''}, ${permissions?.length ? 'with' : 'without'} RBAC permissions, ${files.length ? 'with' : 'without'} files`;
+    const describeShape = ({ kind, permissions, files, exclusive }: TaskPlan) =>
+      `${kind}${exclusive ? ', exclusive' : ''}, ${permissions?.length ? 'with' : 'without'} RBAC permissions, ${files.length ? 'with' : 'without'} files`;
     if (task.name !== name || describeShape(task) !== describeShape(initialTask)) {
       refuse({
         path: this.path,

@@ -75,7 +75,7 @@ export function taskJobSpec(
   if (task.command.length === 0) {
     refuse({ path, what: `command of ${part}`, got: 'none', expected: 'a command', change: 'set command' });
   }
-  const { secrets = [], configs = [], borrowed = [], secretVariables = [], scratch } = task;
+  const { secrets = [], configMaps = [], borrowed = [], secretVariables = [], scratch } = task;
   const usesApiServer = taskHasPermissions(task);
   const environment = { ...(usesApiServer && apiVariables(plan.site)), ...task.environment };
   const lists = splitLongLists(plan, task);
@@ -107,7 +107,7 @@ export function taskJobSpec(
   }
   const memory = byteQuantity(task.memoryBytes);
   const disk =
-    scratch?.bytes === undefined || scratch.durable ? {} : { 'ephemeral-storage': byteQuantity(scratch.bytes) };
+    scratch?.bytes === undefined || scratch.persistent ? {} : { 'ephemeral-storage': byteQuantity(scratch.bytes) };
   const passwd = passwdEntry(plan.site, { ...task, resources: task });
   const volumes: k8s.Volume[] = [
     memoryVolume('run'),
@@ -127,7 +127,7 @@ export function taskJobSpec(
     ...(usesApiServer ? [apiAccessVolume()] : []),
     ...borrowed.map(borrowedVolume),
     ...secrets.map(secretVolume),
-    ...configs.map(configMapVolume),
+    ...configMaps.map(configMapVolume),
     ...passwd.volumes,
     ...addedVolumes(pod),
     ...lists.map(({ configMapName }, i) => ({
@@ -144,7 +144,7 @@ export function taskJobSpec(
     ...(usesApiServer ? [apiAccessMount(), apiCaMount()] : []),
     ...borrowed.map(borrowedMount),
     ...secrets.map(secretMount),
-    ...configs.map(configMapMount),
+    ...configMaps.map(configMapMount),
     ...passwd.mounts,
     ...addedMounts(pod),
     ...lists.map((_, i) => ({ name: `list-${i}`, mountPath: `/etc/task/lists/${i}`, readOnly: true })),
@@ -152,7 +152,7 @@ export function taskJobSpec(
   checkUniqueMounts(path, part, [], volumes, mounts);
   return {
     ...failurePolicy(path, part, CONTAINER, task),
-    activeDeadlineSeconds: task.deadlineSeconds,
+    activeDeadlineSeconds: task.activeDeadlineSeconds,
     template: {
       metadata: {
         annotations: mergePodAnnotations(
@@ -192,11 +192,11 @@ export function taskJobSpec(
         enableServiceLinks: false,
         initContainers: orNone([...borrowed.map((file) => copyFileContainer(task, file)), ...passwd.initContainers]),
         restartPolicy: 'Never',
-        securityContext: podSecurity(path, plan.site, part, task.user),
+        securityContext: podSecurity(path, plan.site, part, task.runAsUser),
         serviceAccountName: serviceAccountName(plan, serviceAccountOwner(plan, task)),
         volumes,
       }),
     },
-    ttlSecondsAfterFinished: task.keptSeconds,
+    ttlSecondsAfterFinished: task.ttlSecondsAfterFinished,
   };
 }

@@ -2,7 +2,7 @@ import { refuse } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
 import { sortedKeys } from '../../../core/manifests/value';
 import { lazy } from '../../../core/manifests/write/lazy';
-import { ComponentLife, ComponentPlan, FilePlan, TaskPlan, WorkloadPlan } from '../../../core/plan';
+import { ComponentKind, ComponentPlan, FilePlan, TaskPlan, WorkloadPlan } from '../../../core/plan';
 import { changeHintAnnotation } from '../annotations/change-hints';
 import { prepareScripts } from '../init-containers/prepare-container';
 import { objectMetadata } from '../manifest';
@@ -89,7 +89,7 @@ export function configMap(
     kind: 'ConfigMap',
     metadata: objectMetadata(plan, podOwnerName(plan, component), component.name, changeHintAnnotation(component)),
     // a Job can't be changed, and pods that it creates later must find the files that it was created with
-    immutable: component.life === ComponentLife.RUN_TO_COMPLETION && !component.finish?.schedule ? true : undefined,
+    immutable: component.kind === ComponentKind.JOB && !component.job?.schedule ? true : undefined,
     data: plan.commonFiles === undefined ? data : lazy(() => commonData(path, plan, data, tasks())),
   };
 }

@@ -1,6 +1,6 @@
 import { refuse, warn } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
-import { PodMountPlan, PodPlan, SitePlan } from '../../../core/plan';
+import { PodMount, PodOptions, SitePlan } from '../../../core/plan';
 import { isPlatformDefault } from '../../../core/platform/defaults';
 
 /* The volumes, and the files from Secrets and ConfigMaps, that the user adds to pods. */
@@ -11,7 +11,7 @@ const volumeName = (index: number) => `pods-mount-${index}`;
  * Renders the user's volumes. Those of files keep the default mode, because the pods of operators may have no group for
  * volumes.
  */
-export function addedVolumes(pod: PodPlan | undefined): k8s.Volume[] {
+export function addedVolumes(pod: PodOptions | undefined): k8s.Volume[] {
   const files = (pod?.mounts ?? []).map(({ secretName, configMapName, keys }, index) => {
     const items = keys && { items: keys.map((key) => ({ key, path: key })) };
     const source: Omit<k8s.Volume, 'name'> =
@@ -24,7 +24,7 @@ export function addedVolumes(pod: PodPlan | undefined): k8s.Volume[] {
 }
 
 /** Renders the mounts of these volumes. */
-export function addedMounts(pod: PodPlan | undefined): k8s.VolumeMount[] {
+export function addedMounts(pod: PodOptions | undefined): k8s.VolumeMount[] {
   const files = (pod?.mounts ?? []).map(({ path }, index): k8s.VolumeMount => ({
     name: volumeName(index),
     mountPath: path,
@@ -35,11 +35,11 @@ export function addedMounts(pod: PodPlan | undefined): k8s.VolumeMount[] {
 
 /** The mounts that an operator supports. */
 export interface MountLimit {
-  readonly allows: (mount: PodMountPlan) => boolean;
+  readonly allows: (mount: PodMount) => boolean;
   /** The limit as a sentence: `Strimzi mounts files only below /mnt`. */
   readonly problem: string;
   /** Returns the props with which a mount is allowed. */
-  readonly allowedProps: (mount: PodMountPlan) => string;
+  readonly allowedProps: (mount: PodMount) => string;
 }
 
 /**
@@ -49,7 +49,7 @@ export interface MountLimit {
 export function checkMountLimit(
   path: string,
   site: SitePlan,
-  pod: PodPlan | undefined,
+  pod: PodOptions | undefined,
   { allows, problem, allowedProps }: MountLimit,
 ): void {
   for (const mount of (pod?.mounts ?? []).filter((one) => !allows(one))) {
@@ -57,7 +57,7 @@ export function checkMountLimit(
     if (!isPlatformDefault(site.pods?.mounts, mount)) {
       refuse({ path, what, problem, change: `write ${allowedProps(mount)}` });
     }
-    const source = ({ secretName, configMapName }: PodMountPlan) => `${secretName}/${configMapName}`;
+    const source = ({ secretName, configMapName }: PodMount) => `${secretName}/${configMapName}`;
     if (pod!.mounts!.some((other) => allows(other) && source(other) === source(mount))) continue;
     warn('platform/mount-omitted', {
       path,
@@ -69,6 +69,6 @@ export function checkMountLimit(
 }
 
 /** Returns the additions with only those mounts that an operator supports. */
-export function withSupportedMounts(pod: PodPlan | undefined, { allows }: MountLimit): PodPlan | undefined {
+export function withSupportedMounts(pod: PodOptions | undefined, { allows }: MountLimit): PodOptions | undefined {
   return pod && { ...pod, mounts: pod.mounts?.filter(allows) };
 }

@@ -3,8 +3,8 @@ import type * as k8s from '../../../core/manifests/k8s';
 import { sortedKeys } from '../../../core/manifests/value';
 import {
   ComponentPlan,
-  ConfigMountPlan,
-  NodeFolderPlan,
+  ConfigMapMountPlan,
+  HostPathPlan,
   SecretMountPlan,
   SharedVolumePlan,
   SitePlan,
@@ -51,11 +51,11 @@ export function secretMount(secret: SecretMountPlan): k8s.VolumeMount {
 }
 
 /** A ConfigMap that is not created with the component. */
-export function configMapVolume(config: ConfigMountPlan): k8s.Volume {
+export function configMapVolume(config: ConfigMapMountPlan): k8s.Volume {
   return { name: config.name, configMap: { name: config.configMapName, optional: config.optional || undefined } };
 }
 
-export function configMapMount(config: ConfigMountPlan): k8s.VolumeMount {
+export function configMapMount(config: ConfigMapMountPlan): k8s.VolumeMount {
   return { name: config.name, mountPath: config.path, readOnly: true };
 }
 
@@ -64,7 +64,7 @@ export function configMapMount(config: ConfigMountPlan): k8s.VolumeMount {
  * volumes of one PVC never starts: https://github.com/kubernetes/kubernetes/pull/122140
  */
 export function sharedVolumes(shared: SharedVolumePlan[]): { volumes: k8s.Volume[]; mounts: k8s.VolumeMount[] } {
-  const volumeOf = (mount: SharedVolumePlan) => shared.find(({ claim }) => claim === mount.claim)!;
+  const volumeOf = (mount: SharedVolumePlan) => shared.find(({ claimName }) => claimName === mount.claimName)!;
   return {
     volumes: [...new Set(shared.map(volumeOf))].map((volume) => sharedVolume(volume, shared)),
     mounts: shared.map((mount): k8s.VolumeMount => ({
@@ -79,32 +79,32 @@ export function sharedVolumes(shared: SharedVolumePlan[]): { volumes: k8s.Volume
  * A shared claim. Volumes that a pod only reads are also read-only in the volume source and not just in the mount.
  * Otherwise the kubelet would change the group of the files, and a disk for many readers would be attached for writing.
  */
-function sharedVolume({ name, claim }: SharedVolumePlan, allMounts: SharedVolumePlan[]): k8s.Volume {
-  const isReadOnly = allMounts.every((other) => other.claim !== claim || other.readOnly);
-  return { name, persistentVolumeClaim: { claimName: claim, readOnly: isReadOnly || undefined } };
+function sharedVolume({ name, claimName }: SharedVolumePlan, allMounts: SharedVolumePlan[]): k8s.Volume {
+  const isReadOnly = allMounts.every((other) => other.claimName !== claimName || other.readOnly);
+  return { name, persistentVolumeClaim: { claimName: claimName, readOnly: isReadOnly || undefined } };
 }
 
 /**
  * Renders a hostPath volume. With the type `Directory`, the pod waits for the folder, and the kubelet creates no empty
  * one.
  */
-export function nodeFolderVolume({ name, source }: NodeFolderPlan): k8s.Volume {
+export function nodeFolderVolume({ name, source }: HostPathPlan): k8s.Volume {
   return { name, hostPath: { path: source, type: 'Directory' } };
 }
 
-export function nodeFolderMount({ name, path }: NodeFolderPlan): k8s.VolumeMount {
+export function nodeFolderMount({ name, path }: HostPathPlan): k8s.VolumeMount {
   return { name, mountPath: path, readOnly: true };
 }
 
 /** Checks that the claim is part of the plan, which defines its access mode. */
 export function checkSharedClaimsExist(path: string, plan: WorkloadPlan, component: ComponentPlan): void {
   const claimNames = (plan.claims ?? []).map(({ name }) => name);
-  const unknownMount = (component.shared ?? []).find(({ claim }) => !claimNames.includes(claim));
+  const unknownMount = (component.shared ?? []).find(({ claimName }) => !claimNames.includes(claimName));
   if (unknownMount === undefined) return;
   refuse({
     path,
     what: `shared volume ${unknownMount.name} of ${component.name}`,
-    got: `PVC "${unknownMount.claim}"`,
+    got: `PVC "${unknownMount.claimName}"`,
     expected: `one of the plan's: ${claimNames.join(', ') || 'it has none'}`,
     change: 'add it to claims',
   });
@@ -115,17 +115,17 @@ export function checkSharedClaimsExist(path: string, plan: WorkloadPlan, compone
  * container does not start if that one is read-only and lacks the folder.
  */
 export function checkMountPathOverlap(path: string, { shared = [] }: ComponentPlan, mounts: k8s.VolumeMount[]): void {
-  for (const { claim, path: chosen } of shared.filter(({ pathIsChosen }) => pathIsChosen)) {
+  for (const { claimName, path: chosen } of shared.filter(({ pathIsChosen }) => pathIsChosen)) {
     const others = mounts.map(({ mountPath }) => mountPath);
     others.splice(others.indexOf(chosen), 1);
     const other = others.find((mountPath) => pathsOverlap(mountPath, chosen));
     if (other === undefined) continue;
-    const otherClaim = shared.find((mount) => mount.path === other && mount.claim !== claim)?.claim;
+    const otherClaim = shared.find((mount) => mount.path === other && mount.claimName !== claimName)?.claimName;
     refuse({
       path,
       what: 'mountAt',
-      problem: `the PVC ${claim} at ${chosen} overlaps with ${otherClaim ? `the PVC ${otherClaim}` : 'another mount'} at ${other}`,
-      change: `write another path for one of them, such as mountAt: '/mnt/${claim}' for ${claim}`,
+      problem: `the PVC ${claimName} at ${chosen} overlaps with ${otherClaim ? `the PVC ${otherClaim}` : 'another mount'} at ${other}`,
+      change: `write another path for one of them, such as mountAt: '/mnt/${claimName}' for ${claimName}`,
     });
   }
 }
@@ -143,7 +143,7 @@ export function ephemeralVolume(volume: VolumePlan): k8s.Volume {
 
 /** The volume of a task. Kubernetes creates the claim of a persistent one with the pod, and deletes it with the pod. */
 export function scratchVolume({ storageClass }: SitePlan, volume: VolumePlan): k8s.Volume {
-  if (!volume.durable) return ephemeralVolume(volume);
+  if (!volume.persistent) return ephemeralVolume(volume);
   const spec: k8s.PersistentVolumeClaimSpec = {
     accessModes: ['ReadWriteOnce'],
     resources: { requests: { storage: byteQuantity(volume.bytes!) } },
@@ -187,11 +187,11 @@ export function claimTemplate(
 }
 
 export function durableVolumes(component: ComponentPlan): VolumePlan[] {
-  return (component.volumes ?? []).filter((volume) => volume.durable);
+  return (component.volumes ?? []).filter((volume) => volume.persistent);
 }
 
 export function ephemeralVolumes(component: ComponentPlan): VolumePlan[] {
-  return (component.volumes ?? []).filter((volume) => !volume.durable);
+  return (component.volumes ?? []).filter((volume) => !volume.persistent);
 }
 
 /** @throws if two volumes have the same name or two mounts the same path, which the API server rejects */

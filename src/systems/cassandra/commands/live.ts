@@ -26,7 +26,7 @@ export const CASSANDRA_LIVE: LiveDefinition = {
       ready.map((member) => ({
         candidates: [member],
         script: healthCheckScript(readScript('health.sh')),
-        args: [String(INTERNODE_PORT.number)],
+        args: [String(INTERNODE_PORT.containerPort)],
         timeoutSeconds: 95,
       })),
     faults: (results) => [...results.outputs.flatMap(memberFaults), ...ringFaults(results)],

@@ -15,7 +15,7 @@ const TRANSACTION_TIMEOUT = 'properties.transaction.timeout.ms';
 
 /** @throws if an option of a Kafka table undoes what `guarantees` or `writes` declare */
 export function checkTopicDelivery(request: StreamRequest, tables: ScriptTable[], sinkNames: string[]): void {
-  const { path, flows, promise } = request;
+  const { path, flows, guarantees } = request;
   const topicTables = tables.filter(({ options }) => ['kafka', 'upsert-kafka'].includes(options.connector));
   const sinks = topicTables.filter(({ name }) => sinkNames.includes(name));
   for (const table of topicTables) {
@@ -24,7 +24,7 @@ export function checkTopicDelivery(request: StreamRequest, tables: ScriptTable[]
     if (!flow) continue;
     if (direction === FlowDirection.OUT) {
       checkSink(request, table, flow);
-    } else if (promise.delivery === Delivery.EXACTLY_ONCE && table.options[ISOLATION_LEVEL] !== 'read_committed') {
+    } else if (guarantees.delivery === Delivery.EXACTLY_ONCE && table.options[ISOLATION_LEVEL] !== 'read_committed') {
       refuseOption(path, table, ISOLATION_LEVEL, ', so it also counts the records of aborted transactions');
     }
   }
@@ -48,7 +48,7 @@ export function checkFileDelivery({ path, state }: StreamRequest, tables: Script
   });
 }
 
-function checkSink({ path, promise }: StreamRequest, table: ScriptTable, flow: FlowPlan): void {
+function checkSink({ path, guarantees }: StreamRequest, table: ScriptTable, flow: FlowPlan): void {
   const { name, options } = table;
   const key = guaranteeKey(table);
   if (flow.end === FlowEnd.TRANSACTIONAL && !hasTransactions(table)) {
@@ -61,10 +61,10 @@ function checkSink({ path, promise }: StreamRequest, table: ScriptTable, flow: F
       change: `write LIKE \`${flow.name}\``,
     });
   }
-  if (promise.delivery !== undefined && options[key]?.toLowerCase() === 'none') {
+  if (guarantees.delivery !== undefined && options[key]?.toLowerCase() === 'none') {
     refuseOption(path, table, key, ', so it loses records in a crash, although their delivery is guaranteed');
   }
-  if (promise.delivery !== undefined && ['0', '1'].includes(options[ACKS])) {
+  if (guarantees.delivery !== undefined && ['0', '1'].includes(options[ACKS])) {
     refuseOption(path, table, ACKS, ', so it loses records if a broker fails, although their delivery is guaranteed');
   }
   if (Number(options[TRANSACTION_TIMEOUT]) < 1000 * (flow.transactionSeconds ?? 0)) {

@@ -12,7 +12,7 @@ import { checkTransactionalIds } from './transactional-ids';
 import { FlowClient } from '../../../core/flow/flow-client';
 import { refuse } from '../../../core/guarantees/message';
 import { memoize } from '../../../core/manifests/lookups';
-import { DestinationPlan, PromisePlan } from '../../../core/plan';
+import { DestinationPlan, GuaranteeFacts } from '../../../core/plan';
 import { IClusterOperator } from '../../../render/operator/cluster-operator';
 import { ClusterUsers } from '../../../workloads/cluster/clients/cluster-users';
 import { Connection } from '../../../workloads/cluster/clients/grant-values';
@@ -27,7 +27,7 @@ import { isSameServer } from '../../../workloads/cluster/existing/same-server';
 export interface KafkaFacts {
   /** The version of Kafka's image for Kafka Connect workers. */
   readonly imageVersion: string;
-  readonly promise: PromisePlan;
+  readonly guarantees: GuaranteeFacts;
   /** The broker settings that are declared in the props. */
   readonly brokerSettings: Record<string, string>;
   /** The default replication factor. */
@@ -80,7 +80,7 @@ export class KafkaClients {
   /** Adds a topic with checked options. */
   public addTopic(name: string, options: KafkaTopicOptions): KafkaTopic {
     const { path } = this.cluster.node;
-    const { brokerSettings, defaultReplicationFactor, existing, operator, promise } = this.facts;
+    const { brokerSettings, defaultReplicationFactor, existing, operator, guarantees } = this.facts;
     if (!operator) warnOfRemovalPolicy(path, name, options);
     if (this.topics.has(name)) {
       refuse({
@@ -104,7 +104,7 @@ export class KafkaClients {
     const context: TopicContext = {
       clusterName: this.cluster.clusterName,
       longestTransactionSeconds: readMaxTransactionSeconds(brokerSettings),
-      losesWrites: existing !== undefined && !promise.keepsAcknowledgedWrites,
+      losesWrites: existing !== undefined && !guarantees.keepsAcknowledgedWrites,
       connectWorkload: (workload, grant, group) => this.grant(workload, grant, group),
       clientOf: (client) => this.clientOf(client),
     };
@@ -178,7 +178,7 @@ export class KafkaClients {
         cluster: {
           serverSettings: facts.brokerSettings,
           copies: facts.defaultReplicationFactor,
-          survives: facts.promise.survives,
+          survives: facts.guarantees.survives,
         },
         mountPath: users.clients.mountPath,
       },

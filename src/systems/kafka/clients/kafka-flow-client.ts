@@ -40,7 +40,7 @@ export class KafkaFlowClient extends Construct {
   public readonly group: string;
   public readonly transactionalIdPrefix: string;
   /** The part of a connection that is the same for all topics. */
-  public readonly sharedConnection: Pick<FlowConnection, 'secrets' | 'configs' | 'server'>;
+  public readonly sharedConnection: Pick<FlowConnection, 'secrets' | 'configMaps' | 'server'>;
   private readonly partitionsBySourceTopic: Record<string, number> = {};
   private readonly configMap: ConfigMap;
   private consumes = false;
@@ -69,7 +69,7 @@ export class KafkaFlowClient extends Construct {
         partitions: this.partitionsBySourceTopic,
         ...props.cluster,
       },
-      configs: [{ name: `kafka-${clusterName}-config`, configMapName: name, path: `${mountPath}/config` }],
+      configMaps: [{ name: `kafka-${clusterName}-config`, configMapName: name, path: `${mountPath}/config` }],
       secrets: props.secrets ? secretMounts(clusterName, mountPath, props.secrets) : [],
     };
   }

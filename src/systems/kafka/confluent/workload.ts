@@ -25,7 +25,7 @@ const FREE_FIELDS: FreeFields = { Kafka: FREE_MEMBER_FIELDS, KRaftController: FR
  * The task for settings stays, because Kafka keeps a cluster-wide `min.insync.replicas` that has priority over the
  * members' files.
  */
-const DUTIES_WITHOUT_JOB = [Duty.CONTENTS, Duty.SPREAD, Duty.STATE_VERSION, Duty.PASSWORDS];
+const DUTIES_WITHOUT_JOB = [Duty.CONTENTS, Duty.REBALANCE, Duty.STATE_VERSION, Duty.PASSWORDS];
 
 /** A Kafka cluster as Confluent's custom resources, with a Job for ACLs and cluster-wide settings. */
 export class ConfluentWorkload extends CustomWorkload {

@@ -6,7 +6,7 @@
 export const SYSTEM = 'kafka-connect';
 /** The component with the workers. */
 export const WORKER = 'worker';
-export const REST_PORT = { name: 'rest', number: 8083 };
+export const REST_PORT = { name: 'rest', containerPort: 8083 };
 /** The folder below which the Secrets of connectors are mounted. */
 export const SECRETS_PATH = '/etc/kafka-connect/secrets';
 /** The end of the name of a file with the settings of a connector. */

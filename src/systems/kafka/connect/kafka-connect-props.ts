@@ -2,7 +2,7 @@ import { ContainerResources } from 'cdk8s-plus-27';
 import { ConnectPlugin } from './plugins';
 import { Risk } from '../../../core/guarantees/risk';
 import { Metrics } from '../../../core/metrics/metrics';
-import { Delivery, Failure, PodPlan } from '../../../core/plan';
+import { Delivery, Failure, PodOptions } from '../../../core/plan';
 import { Platform } from '../../../core/platform/platform';
 import { IKafkaCluster } from '../kafka-interface';
 
@@ -84,7 +84,7 @@ export interface KafkaConnectProps {
    * Labels, node selectors, tolerations, sidecars and other additions to all pods.
    * @default - the `pods` of the platform, with which these are merged
    */
-  readonly pods?: PodPlan;
+  readonly pods?: PodOptions;
   /**
    * Registry, with an optional path, that replaces the one of the default image: `registry.example.com/mirror`.
    * @default - the `imageRegistry` of the platform, otherwise docker.io

@@ -85,7 +85,7 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
     const name = resolveConstructName(scope, id, 'connectName', props.connectName);
     this.connectName = checkNamePart(path, 'connectName', name, 'connect');
     this.namespaceName = requireChartNamespace(this);
-    const { operator, existing, promise: kafkaGuarantees } = kafka._clients.facts;
+    const { operator, existing, guarantees: kafkaGuarantees } = kafka._clients.facts;
     // Workers with the same group would run and delete each other's connectors, and others use an existing cluster too.
     const workerGroup = existing ? `${this.namespaceName}.${name}` : name;
     this.onStrimzi = operator?.operatorName === STRIMZI.name;
@@ -94,7 +94,7 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
       : { [NAME_LABEL]: SYSTEM, [INSTANCE_LABEL]: name, [COMPONENT_LABEL]: WORKER };
     const grantee = registerJobGrantee(this, this.namespaceName, name);
     const declared = this.resolveRequest(props, workerGroup);
-    const delivery = declared.promise.delivery!;
+    const delivery = declared.guarantees.delivery!;
     const flowClient = {
       path,
       name,
@@ -227,7 +227,12 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
     const { path } = this.node;
     const site = resolveSite(this, userProps.platform);
     const props = withPlatformDefaults(path, site, userProps);
-    const { imageVersion, promise: kafkaGuarantees, existing, defaultReplicationFactor } = props.kafka._clients.facts;
+    const {
+      imageVersion,
+      guarantees: kafkaGuarantees,
+      existing,
+      defaultReplicationFactor,
+    } = props.kafka._clients.facts;
     const { survives = kafkaGuarantees.survives, delivery = Delivery.EXACTLY_ONCE } = props.guarantees ?? {};
     return {
       path,
@@ -238,7 +243,7 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
       replicas: checkWholeNumber(path, 'replicas', props.replicas, 1, 2),
       onStrimzi: this.onStrimzi,
       version: imageVersion,
-      promise: resolveStreamGuarantees({ survives, delivery }),
+      guarantees: resolveStreamGuarantees({ survives, delivery }),
       site,
       image: props.image,
       imageRegistry: checkImageRegistry(path, props.imageRegistry),

@@ -8,7 +8,7 @@ import {
   FilePlan,
   SecretMountPlan,
   TaskPlan,
-  TaskWhen,
+  TaskKind,
   WorkloadPlan,
 } from '../../../core/plan';
 import { dnsName } from '../../../core/platform/network';
@@ -30,20 +30,20 @@ function restApiTask(
   name: string,
   environment: Record<string, string> = {},
   files: FilePlan[] = [],
-): Omit<TaskPlan, 'when'> {
-  const [{ image, user }] = plan.components;
+): Omit<TaskPlan, 'kind'> {
+  const [{ image, runAsUser }] = plan.components;
   return {
     name,
     duty: Duty.CONTENTS,
     image,
-    user,
+    runAsUser,
     command: ['bash', `/etc/task/files/${name}.sh`],
     memoryBytes: 64 * MIB,
     cpuMillis: 50,
     temporaryBytes: 16 * MIB,
     environment: { CONNECT_HOST: dnsName(plan.site, headlessDnsName(plan, WORKER)), ...environment },
     files: [script('rest.sh'), script(`${name}.sh`), ...files],
-    closed: true,
+    deniesIngress: true,
     uses: [REST_PORT.name],
   };
 }
@@ -62,7 +62,7 @@ export function connectorsTask(plan: WorkloadPlan, connectors: ContentPlan[], se
     ...restApiTask(plan, 'connectors', environment, files),
     // The workers start without the optional Secrets, so the task mounts them to check that they exist.
     secrets: secrets.filter(({ optional }) => optional),
-    when: TaskWhen.ONCE,
+    kind: TaskKind.JOB,
     job: 'sync',
     exclusive: true,
     fatalExitCodes: [REFUSED_EXIT_CODE],
@@ -112,7 +112,7 @@ export function withWriterCheck(
 
 /** The task that restarts failed connectors and tasks, which Kafka Connect never does. */
 export function restartTask(plan: WorkloadPlan): TaskPlan {
-  return { ...restApiTask(plan, 'restart'), ...FREQUENT_TASK, schedule: '*/2 * * * *', deadlineSeconds: 300 };
+  return { ...restApiTask(plan, 'restart'), ...FREQUENT_TASK, schedule: '*/2 * * * *', activeDeadlineSeconds: 300 };
 }
 
 function connectorFile({ name, settings }: ContentPlan): FilePlan {

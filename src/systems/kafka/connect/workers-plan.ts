@@ -9,9 +9,9 @@ import { formatEnumConstant } from '../../../core/guarantees/words';
 import { withJmxExporter } from '../../../core/metrics/jmx-exporter';
 import { MetricsRequest } from '../../../core/metrics/metrics';
 import {
-  AcceptedRiskPlan,
+  AcceptedRisk,
   Audience,
-  ComponentLife,
+  ComponentKind,
   ComponentPlan,
   ConflictPlan,
   Delivery,
@@ -20,13 +20,13 @@ import {
   FlowEnd,
   GroupPlan,
   LossEffect,
-  PodFact,
-  PodPlan,
-  PromisePlan,
+  PodField,
+  PodOptions,
+  GuaranteeFacts,
   ResourcePlan,
   SitePlan,
   Takeover,
-  UpdateOrder,
+  UpdateStrategy,
   WorkloadPlan,
 } from '../../../core/plan';
 import { GIB, MIB } from '../../../core/props/bytes';
@@ -55,8 +55,8 @@ export interface WorkersRequest {
   /** The version of the Kafka cluster. */
   readonly version: string;
   /** The workers as a client of the Kafka cluster. */
-  readonly kafka: Pick<FlowConnection, 'secrets' | 'configs' | 'server'>;
-  readonly promise: PromisePlan;
+  readonly kafka: Pick<FlowConnection, 'secrets' | 'configMaps' | 'server'>;
+  readonly guarantees: GuaranteeFacts;
   readonly site: SitePlan;
   readonly image?: string;
   readonly imageRegistry?: string;
@@ -64,8 +64,8 @@ export interface WorkersRequest {
   readonly config?: Record<string, string>;
   readonly resources: ResourceRequest;
   readonly metrics?: MetricsRequest;
-  readonly pods?: PodPlan;
-  readonly acceptedRisks: AcceptedRiskPlan[];
+  readonly pods?: PodOptions;
+  readonly acceptedRisks: AcceptedRisk[];
 }
 
 const FILES_PATH = '/etc/kafka-connect/files';
@@ -79,20 +79,20 @@ const STOP_SECONDS = 90;
  * pods of a lost node.
  */
 export function workersPlan(request: WorkersRequest): WorkloadPlan {
-  const { name, namespaceName, version, promise, site, replicas, metrics, acceptedRisks } = request;
+  const { name, namespaceName, version, guarantees, site, replicas, metrics, acceptedRisks } = request;
   const component = workerComponent(request);
-  const flowEnd = promise.delivery === Delivery.EXACTLY_ONCE ? FlowEnd.TRANSACTIONAL : FlowEnd.PLAIN;
+  const flowEnd = guarantees.delivery === Delivery.EXACTLY_ONCE ? FlowEnd.TRANSACTIONAL : FlowEnd.PLAIN;
   return {
     name,
     namespaceName,
     system: SYSTEM,
     version,
-    promise,
+    guarantees,
     site,
     components: [metrics ? withJmxExporter(component, request, metrics, agentSetup(request, FILES_PATH)) : component],
     groups: workerGroups(replicas),
     flows: [{ name: request.kafka.server!.name, direction: FlowDirection.OUT, end: flowEnd }],
-    budgets: replicas > 1 ? [{ components: [WORKER], maxUnavailable: 1, evictsUnready: true }] : [],
+    pdbs: replicas > 1 ? [{ components: [WORKER], maxUnavailable: 1, evictsUnhealthyPods: true }] : [],
     endpoints: [],
     certificates: [],
     tasks: [],
@@ -103,25 +103,25 @@ export function workersPlan(request: WorkersRequest): WorkloadPlan {
 }
 
 function workerComponent(request: WorkersRequest): ComponentPlan {
-  const { path, group, replicas, promise, site, kafka, image, plugins, pods } = request;
+  const { path, group, replicas, guarantees, site, kafka, image, plugins, pods } = request;
   const resources = workerResources(request);
   const settings = {
     // Other plugins may lack the manifests by which Kafka finds its own and Debezium's without scanning all classes.
     ...(image === undefined && plugins.length === 0 && { 'plugin.discovery': 'service_load' }),
     ...topicCreationSettings(request.topicReplicationFactor),
-    ...workerSettings(path, group, promise.delivery!, request.config),
+    ...workerSettings(path, group, guarantees.delivery!, request.config),
   };
   return {
     name: WORKER,
-    life: ComponentLife.STATELESS,
+    kind: ComponentKind.DEPLOYMENT,
     replicas,
     image: checkImage(path, 'image', image ?? imageName(IMAGES.kafka, request.imageRegistry, request.version)),
     command: ['bash', `${FILES_PATH}/start.sh`],
-    user: KAFKA_USER,
+    runAsUser: KAFKA_USER,
     resources,
     ports: [{ ...REST_PORT, audience: Audience.PEERS, peers: [WORKER] }],
     environment: { KAFKA_HEAP_OPTS: heapOptions(resources), ...downloadVariables(plugins) },
-    podVariables: { POD_IP: PodFact.ADDRESS },
+    fieldRefs: { POD_IP: PodField.IP },
     settings,
     filesPath: FILES_PATH,
     files: [
@@ -135,23 +135,28 @@ function workerComponent(request: WorkersRequest): ComponentPlan {
         content: propertiesFile({ ...connectionSettings(kafka.server!.clientSettings), ...settings }),
       },
     ],
-    volumes: [{ name: 'plugins', path: '/var/lib/kafka-connect', durable: false, bytes: 2 * GIB }],
+    volumes: [{ name: 'plugins', path: '/var/lib/kafka-connect', persistent: false, bytes: 2 * GIB }],
     temporaryBytes: MEMBER_TMP_BYTES,
     secrets: kafka.secrets,
-    configs: kafka.configs,
+    configMaps: kafka.configMaps,
     // The worker answers within 10 s. The liveness probe does not use this path, because it also fails while Kafka is
     // down.
-    gate: { command: [], http: { port: REST_PORT.name, path: '/health' }, everySeconds: 5, timeoutSeconds: 15 },
-    alive: {
-      command: ['bash', `${FILES_PATH}/alive.sh`],
-      everySeconds: 30,
-      timeoutSeconds: 30,
-      failures: 4,
+    readinessProbe: {
+      command: [],
+      httpGet: { port: REST_PORT.name, path: '/health' },
+      periodSeconds: 5,
+      timeoutSeconds: 15,
     },
-    farewell: { waitSeconds: 0, stopSeconds: STOP_SECONDS, graceSeconds: STOP_SECONDS },
-    placement: memberPlacement(promise, site, replicas),
+    livenessProbe: {
+      command: ['bash', `${FILES_PATH}/alive.sh`],
+      periodSeconds: 30,
+      timeoutSeconds: 30,
+      failureThreshold: 4,
+    },
+    termination: { preStopSeconds: 0, stopSeconds: STOP_SECONDS, gracePeriodSeconds: STOP_SECONDS },
+    placement: memberPlacement(guarantees, site, replicas),
     // With one worker on each node, an additional pod might find no node.
-    update: { order: UpdateOrder.SERIAL },
+    update: { strategy: UpdateStrategy.ROLLING_UPDATE },
     pod: pods,
   };
 }
@@ -197,7 +202,7 @@ function workerGroups(replicas: number): GroupPlan[] {
 }
 
 /** Returns a conflict if the workers must survive a larger failure than their Kafka cluster. */
-function survivalConflicts({ promise: { survives }, kafka }: WorkersRequest): ConflictPlan[] {
+function survivalConflicts({ guarantees: { survives }, kafka }: WorkersRequest): ConflictPlan[] {
   const { name, survives: kafkaSurvives } = kafka.server!;
   const order = [Failure.NONE, Failure.NODE, Failure.ZONE];
   if (order.indexOf(kafkaSurvives) >= order.indexOf(survives)) return [];

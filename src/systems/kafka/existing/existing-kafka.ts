@@ -82,7 +82,7 @@ export class ExistingKafka extends ExistingCluster implements IKafkaCluster {
     });
     this._clients = new KafkaClients(this, this.users, {
       imageVersion,
-      promise: this.statedGuarantees,
+      guarantees: this.statedGuarantees,
       brokerSettings: props.brokerSettings ?? {},
       defaultReplicationFactor: checkWholeNumber(path, 'replicationFactor', props.replicationFactor ?? 3, 1, 3),
       hasUsers: true,

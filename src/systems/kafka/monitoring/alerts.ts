@@ -40,7 +40,11 @@ export interface MonitoredCluster {
   /** The prefix of the claims' names, before the component's name. */
   readonly claimPrefix: string;
   /** The brokers and the controllers, with their numbers of pods. */
-  readonly components: readonly { readonly component: string; readonly replicas: number; readonly durable: boolean }[];
+  readonly components: readonly {
+    readonly component: string;
+    readonly replicas: number;
+    readonly persistent: boolean;
+  }[];
 }
 
 export interface AlertDefinition {
@@ -83,7 +87,7 @@ export function clusterLabelValue({ name, namespaceName }: { name: string; names
  */
 export function freeSpaceRatio(cluster: MonitoredCluster): string {
   const components = cluster.components
-    .filter(({ durable }) => durable)
+    .filter(({ persistent }) => persistent)
     .map(({ component }) => component)
     .join('|');
   const claims = `{namespace="${cluster.namespaceName}", persistentvolumeclaim=~"${cluster.claimPrefix}(${components})-[0-9]+"}`;
@@ -323,7 +327,7 @@ const RUNBOOKS = manualPageUrl('kafka/operations.md');
  * claims.
  */
 export function alerts(cluster: MonitoredCluster, runbooks = RUNBOOKS): AlertPlan[] {
-  const hasClaims = cluster.components.some(({ durable }) => durable);
+  const hasClaims = cluster.components.some(({ persistent }) => persistent);
   return ALERTS.filter(({ expression }) => hasClaims || !expression(cluster).includes('kubelet_')).map((alert) => ({
     name: alert.name,
     rule: alert.rule.id,

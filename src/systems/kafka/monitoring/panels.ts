@@ -145,7 +145,7 @@ export function dashboard(cluster: MonitoredCluster): DashboardPlan {
         'bytes',
         [queryPerLabel(`sum by (pod, instance) (${clusterSeries(LOG_SIZE, cluster)})`)],
       ),
-      ...(cluster.components.some(({ durable }) => durable)
+      ...(cluster.components.some(({ persistent }) => persistent)
         ? [
             timeSeriesPanel('Volume free', "Part of each volume that is free. The kubelet's metric.", 'percentunit', [
               { expression: freeSpaceRatio(cluster), legend: '{{persistentvolumeclaim}}' },

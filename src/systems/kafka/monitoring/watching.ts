@@ -16,7 +16,7 @@ import { MemberGroup } from '../server/members';
 export function agentSetup({ runPath, command = [] }: ComponentPlan, request: PlanRequest): AgentSetup {
   return {
     command: ['bash', `${runPath}/files/start-watched.sh`, ...command],
-    environment: { METRICS_AGENT: AGENT_PATH, METRICS_PORT: String(JMX_EXPORTER_PORT.number) },
+    environment: { METRICS_AGENT: AGENT_PATH, METRICS_PORT: String(JMX_EXPORTER_PORT.containerPort) },
     files: [script('start-watched.sh'), exporterRules(clusterLabelValue(request))],
   };
 }
@@ -27,7 +27,11 @@ export function monitoring(members: MemberGroup[], request: PlanRequest, metrics
     name: request.name,
     namespaceName: request.namespaceName,
     claimPrefix: request.claimPrefix ?? `data-${request.name}-`,
-    components: members.map(({ name, replicas, storage }) => ({ component: name, replicas, durable: storage.durable })),
+    components: members.map(({ name, replicas, storage }) => ({
+      component: name,
+      replicas,
+      persistent: storage.persistent,
+    })),
   };
   return {
     port: JMX_EXPORTER_PORT.name,

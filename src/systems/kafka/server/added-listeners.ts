@@ -8,7 +8,7 @@ import {
   SCRAM_LISTENER,
 } from './listeners';
 import { Problem, refuse } from '../../../core/guarantees/message';
-import { Audience, Credentials, EndpointPlan, EndpointRole, PortPlan, RoleTold } from '../../../core/plan';
+import { Audience, Credentials, EndpointPlan, EndpointRole, PortPlan, MemberSelection } from '../../../core/plan';
 import { formatValue } from '../../../core/props/values';
 import { PlanRequest } from '../../../workloads/cluster/engine';
 import { BROKER } from '../identity';
@@ -97,12 +97,12 @@ export function listenerCredentials(listener: KafkaListenerOptions): Credentials
 }
 
 export function listenerPort({ name, port, externalAccess }: KafkaListenerOptions): PortPlan {
-  return { name, number: port, audience: externalAccess ? Audience.OUTSIDE : Audience.CLIENTS };
+  return { name, containerPort: port, audience: externalAccess ? Audience.OUTSIDE : Audience.CLIENTS };
 }
 
 export function listenerEndpoints(listener: KafkaListenerOptions): EndpointPlan[] {
   const { name, externalAccess, tls = true } = listener;
   if (externalAccess) return externalEndpoints(name, externalAccess);
-  const anyBroker = { component: BROKER, role: EndpointRole.ANY, told: RoleTold.ALL };
+  const anyBroker = { component: BROKER, role: EndpointRole.ANY, selectedBy: MemberSelection.ALL };
   return [{ ...anyBroker, name, port: name, encrypted: tls, credentials: listenerCredentials(listener) }];
 }

@@ -2,7 +2,7 @@
 // space, as those on built-in objects do.
 import { refuse } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
-import { PodPlan, WorkloadPlan } from '../../../core/plan';
+import { PodOptions, WorkloadPlan } from '../../../core/plan';
 import { variableNames } from '../../../core/props/pod';
 import { objectMetadata } from '../../../render/builtin/manifest';
 import { script } from '../scripts';
@@ -24,7 +24,7 @@ export function freeSpaceScripts(plan: WorkloadPlan): k8s.ConfigMap {
 }
 
 /** Adds the scripts to the options of a member's pod. @throws if the user's variables would turn them off */
-export function withFreeSpaceScripts(path: string, plan: WorkloadPlan, pod: PodPlan | undefined): PodPlan {
+export function withFreeSpaceScripts(path: string, plan: WorkloadPlan, pod: PodOptions | undefined): PodOptions {
   if (variableNames(pod).includes('BASH_ENV')) {
     refuse({
       path,

@@ -1,4 +1,4 @@
-import { Audience, Credentials, EndpointPlan, EndpointRole, PortPlan, RoleTold } from '../../../core/plan';
+import { Audience, Credentials, EndpointPlan, EndpointRole, PortPlan, MemberSelection } from '../../../core/plan';
 import { BROKER, CONTROLLER } from '../identity';
 import { KafkaExternalAccess } from '../kafka-external-access';
 
@@ -63,7 +63,7 @@ function withoutTls(listener: Listener): Listener {
 export function brokerPorts(plaintext: boolean, external?: KafkaExternalAccess): PortPlan[] {
   return brokerListeners(plaintext, external).map((listener) => ({
     name: listener.portName,
-    number: listener.portNumber,
+    containerPort: listener.portNumber,
     audience: AUDIENCES[listener.portName] ?? Audience.CLIENTS,
     ...(listener.portName === INTERNAL_LISTENER.portName && { peers: [BROKER] }),
   }));
@@ -78,7 +78,7 @@ const AUDIENCES: Record<string, Audience> = {
 export function quorumPort(combined: boolean): PortPlan {
   return {
     name: QUORUM_LISTENER.portName,
-    number: QUORUM_LISTENER.portNumber,
+    containerPort: QUORUM_LISTENER.portNumber,
     audience: Audience.PEERS,
     peers: combined ? [BROKER] : [BROKER, CONTROLLER],
   };
@@ -86,7 +86,7 @@ export function quorumPort(combined: boolean): PortPlan {
 
 /** Returns the endpoints for clients. */
 export function clientEndpoints(plaintext: boolean, external?: KafkaExternalAccess): EndpointPlan[] {
-  const anyBroker = { component: BROKER, role: EndpointRole.ANY, told: RoleTold.ALL };
+  const anyBroker = { component: BROKER, role: EndpointRole.ANY, selectedBy: MemberSelection.ALL };
   if (plaintext) {
     return [
       {
@@ -121,12 +121,12 @@ export function externalEndpoints(name: string, access: KafkaExternalAccess): En
     credentials: access._requiresPassword ? Credentials.PASSWORD : Credentials.CERTIFICATE,
   };
   return [
-    { ...common, name, role: EndpointRole.ANY, told: RoleTold.ALL, exposure: access._bootstrap },
+    { ...common, name, role: EndpointRole.ANY, selectedBy: MemberSelection.ALL, exposure: access._bootstrap },
     {
       ...common,
       name: `${name}-brokers`,
       role: EndpointRole.EACH,
-      told: RoleTold.ORDINAL,
+      selectedBy: MemberSelection.ORDINAL,
       exposure: access._brokerExposure,
     },
   ];

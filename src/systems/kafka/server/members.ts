@@ -13,12 +13,12 @@ import { commonScript, script } from '../scripts';
 import { ADMIN_CERTIFICATE } from './subjects';
 import { MEMBER_TMP_BYTES } from './tmp-sizes';
 import {
-  ComponentLife,
+  ComponentKind,
   ComponentPlan,
   FilePlan,
   ResourcePlan,
   SecretMountPlan,
-  UpdateOrder,
+  UpdateStrategy,
   PortPlan,
 } from '../../../core/plan';
 import { dnsName } from '../../../core/platform/network';
@@ -71,14 +71,14 @@ const RUN_PATH = '/run/member';
  * logs. The total of 600 s is the default limit of cluster autoscalers. With
  * `guards.rollout` the API server makes rolling restarts wait without a limit.
  */
-const BROKER_STOP = { waitSeconds: 240, stopSeconds: 330, graceSeconds: 600 };
+const BROKER_STOP = { preStopSeconds: 240, stopSeconds: 330, gracePeriodSeconds: 600 };
 /**
  * A single broker can't move its leaderships. With a controlled shutdown, it would wait 300 s for a controller that may
  * have been deleted at the same time.
  */
 const SINGLE_BROKER_SETTINGS = { 'controlled.shutdown.enable': 'false' };
 /** A controller only transfers its leadership. */
-const CONTROLLER_STOP = { waitSeconds: 120, stopSeconds: 30, graceSeconds: 180 };
+const CONTROLLER_STOP = { preStopSeconds: 120, stopSeconds: 30, gracePeriodSeconds: 180 };
 
 /**
  * The time limit for a call of a Kafka tool in the readiness probe and the preStop hook. Each call starts a JVM, which
@@ -99,7 +99,7 @@ const LISTEN_SECONDS = 20;
  * least 80 s. The controllers have fenced a broker long before. A frozen process ignores SIGTERM, so it does not get
  * the pod's grace period.
  */
-const LIVENESS = { everySeconds: 15, timeoutSeconds: 30, failures: 4, graceSeconds: 30 };
+const LIVENESS = { periodSeconds: 15, timeoutSeconds: 30, failureThreshold: 4, terminationGracePeriodSeconds: 30 };
 
 /** The segments of the metadata log. They stay empty until a controller has joined a quorum. */
 const METADATA_LOG = `${DATA_PATH}/log/__cluster_metadata-0/*.log`;
@@ -114,17 +114,17 @@ export function memberComponent(cluster: ResolvedCluster, group: MemberGroup): C
   const stop = isBroker ? BROKER_STOP : CONTROLLER_STOP;
   return {
     name: group.name,
-    life: ComponentLife.MEMBER,
+    kind: ComponentKind.STATEFUL_SET,
     replicas: group.replicas,
     image: cluster.image,
     command: ['bash', `${RUN_PATH}/files/${external ? 'external.sh' : 'start.sh'}`],
-    user: KAFKA_USER,
+    runAsUser: KAFKA_USER,
     resources: group.resources,
     ports: [
       ...(isBroker ? brokerPorts(plaintext, external).concat(cluster.addedPorts) : []),
       ...(isController ? [quorumPort(isBroker)] : []),
     ],
-    environment: memberEnvironment(cluster, group, stop.waitSeconds),
+    environment: memberEnvironment(cluster, group, stop.preStopSeconds),
     settings: group.settings,
     files: [
       serverProperties(cluster, group),
@@ -156,16 +156,16 @@ export function memberComponent(cluster: ResolvedCluster, group: MemberGroup): C
           secretMount('member-tls', tlsSecretName(request, group.name), MEMBER_TLS_PATH),
           secretMount('admin-tls', tlsSecretName(request, ADMIN_CERTIFICATE), ADMIN_TLS_PATH),
         ],
-    gate: {
+    readinessProbe: {
       command: ['bash', `${RUN_PATH}/files/ready.sh`],
-      everySeconds: 10,
+      periodSeconds: 10,
       timeoutSeconds: LISTEN_SECONDS + group.roles.length * TOOL_TIMEOUT_SECONDS + 5,
-      failures: 3,
+      failureThreshold: 3,
     },
-    alive: { command: ['bash', `${RUN_PATH}/files/alive.sh`], ...LIVENESS },
-    farewell: { command: ['bash', `${RUN_PATH}/files/stop.sh`], ...stop },
-    placement: memberPlacement(request.promise, request.site, group.replicas),
-    update: { order: UpdateOrder.SERIAL, settleSeconds: 10 },
+    livenessProbe: { command: ['bash', `${RUN_PATH}/files/alive.sh`], ...LIVENESS },
+    termination: { preStop: ['bash', `${RUN_PATH}/files/stop.sh`], ...stop },
+    placement: memberPlacement(request.guarantees, request.site, group.replicas),
+    update: { strategy: UpdateStrategy.ROLLING_UPDATE, minReadySeconds: 10 },
     ...(group.draining?.length && { draining: group.draining }),
     ...(request.drainsFirst && { drainsFirst: true }),
     pod: request.pods,

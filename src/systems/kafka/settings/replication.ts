@@ -1,6 +1,6 @@
 import { maxCopiesInDomains } from '../../../core/guarantees/arithmetic';
 import { formatEnumConstant } from '../../../core/guarantees/words';
-import { ConflictPlan, Failure, PromisePlan } from '../../../core/plan';
+import { ConflictPlan, Failure, GuaranteeFacts } from '../../../core/plan';
 
 /** How the partitions of a cluster are replicated. */
 export interface Replication {
@@ -87,8 +87,8 @@ interface ReplicationContext {
  * Returns the most copies that the failure in `survives` can destroy. Kafka places one copy in each zone before it
  * places a second one in any zone, so with more copies than zones all remaining copies may be in one zone.
  */
-function maxCopiesLost(copies: number, promise: PromisePlan, replicas: number, zones: number): number {
-  return promise.survives === Failure.ZONE && zones > 1 ? maxCopiesInDomains(copies, Math.min(zones, replicas)) : 1;
+function maxCopiesLost(copies: number, guarantees: GuaranteeFacts, replicas: number, zones: number): number {
+  return guarantees.survives === Failure.ZONE && zones > 1 ? maxCopiesInDomains(copies, Math.min(zones, replicas)) : 1;
 }
 
 function factorsUpTo(max: number): number[] {
@@ -105,14 +105,16 @@ function describeMaxInSync(maxInSync: number, copies: number, lost: number): str
 /** Returns explicit settings that contradict a guarantee. */
 export function replicationConflicts(
   derived: Replication,
-  promise: PromisePlan,
+  guarantees: GuaranteeFacts,
   replicas: number,
   config: Record<string, string>,
   { zones = 0, inherited = {} }: ReplicationContext = {},
 ): ConflictPlan[] {
   const conflicts: ConflictPlan[] = [];
   const survivesGuarantee =
-    promise.survives !== Failure.NONE ? `survives: ${formatEnumConstant('Failure', promise.survives)}` : undefined;
+    guarantees.survives !== Failure.NONE
+      ? `survives: ${formatEnumConstant('Failure', guarantees.survives)}`
+      : undefined;
   const addConflict = (key: string, expected: string, guarantee: string) => {
     if (conflicts.some(({ setting }) => setting === `config['${key}']`)) return;
     conflicts.push({ setting: `config['${key}']`, got: config[key], expected, guarantee });
@@ -129,7 +131,7 @@ export function replicationConflicts(
     const value = Number(config[key]);
     if (!Number.isInteger(value) || value < 1) {
       addConflict(key, 'a whole number of 1 or more', 'replicas');
-    } else if (promise.keepsAcknowledgedWrites && survivesGuarantee && value < derived.minInSync) {
+    } else if (guarantees.keepsAcknowledgedWrites && survivesGuarantee && value < derived.minInSync) {
       addConflict(key, `${derived.minInSync} or more`, 'keepsAcknowledgedWrites');
     }
   }
@@ -138,7 +140,7 @@ export function replicationConflicts(
   )) {
     const copies = Number(config[factorKey] ?? inherited[factorKey] ?? derived.factor);
     const minInSync = Number(config[minIsrKey] ?? inherited[minIsrKey] ?? derived.minInSync);
-    const lostWithFactor = (candidate: number) => maxCopiesLost(candidate, promise, replicas, zones);
+    const lostWithFactor = (candidate: number) => maxCopiesLost(candidate, guarantees, replicas, zones);
     const lost = lostWithFactor(copies);
     // A setting is reported only if it is set here and another value of it solves the problem. Otherwise the cause is a
     // value that it depends on, which is reported where it is set, or by the rules on the plan.
@@ -151,14 +153,14 @@ export function replicationConflicts(
           : undefined;
       if (minIsrKey in config && copies > lost) {
         // A minimum below the derived one would contradict keepsAcknowledgedWrites.
-        const maxInSync = Math.max(copies - lost, promise.keepsAcknowledgedWrites ? derived.minInSync : 1);
+        const maxInSync = Math.max(copies - lost, guarantees.keepsAcknowledgedWrites ? derived.minInSync : 1);
         if (minInSync > maxInSync) {
           addConflict(minIsrKey, describeMaxInSync(maxInSync, copies, lost), survivesGuarantee!);
         }
       } else if (higherFactor !== undefined) {
         addConflict(factorKey, `${higherFactor} or more, because ${minIsrKey} is ${minInSync}`, survivesGuarantee!);
       }
-    } else if (promise.keepsAcknowledgedWrites && lost >= minInSync) {
+    } else if (guarantees.keepsAcknowledgedWrites && lost >= minInSync) {
       const lowerFactor =
         factorKey in config
           ? factorsUpTo(copies - 1)
@@ -183,7 +185,7 @@ export function replicationConflicts(
       }
     }
   }
-  if (isTrue(config[UNCLEAN_ELECTION_KEY]) && promise.keepsAcknowledgedWrites) {
+  if (isTrue(config[UNCLEAN_ELECTION_KEY]) && guarantees.keepsAcknowledgedWrites) {
     addConflict(UNCLEAN_ELECTION_KEY, "'false'", 'keepsAcknowledgedWrites');
   }
   return conflicts;

@@ -2,7 +2,7 @@ import { KafkaRebalanceOptions } from '../kafka-options';
 import { script } from '../scripts';
 import { newestOnlyTask, TaskContext } from './tasks';
 import { refuse } from '../../../core/guarantees/message';
-import { Duty, SpreadPlan, TaskPlan } from '../../../core/plan';
+import { Duty, RebalancePlan, TaskPlan } from '../../../core/plan';
 import { checkWholeNumber } from '../../../core/props/values';
 import { drainingOrdinals } from '../../../workloads/cluster/members/draining';
 import { derivedReplication } from '../settings/replication';
@@ -17,7 +17,7 @@ const DEFAULT_PARTITIONS_AT_ONCE = 5;
 const MAX_PARTITIONS_AT_ONCE = 100;
 
 /** Returns the speed of a rebalance. */
-export function resolveRebalanceSpeed(path: string, options: KafkaRebalanceOptions = {}): SpreadPlan {
+export function resolveRebalanceSpeed(path: string, options: KafkaRebalanceOptions = {}): RebalancePlan {
   const { bytesPerSecond = DEFAULT_BYTES_PER_SECOND, partitionsAtOnce = DEFAULT_PARTITIONS_AT_ONCE } = options;
   checkWholeNumber(path, 'rebalance.bytesPerSecond', bytesPerSecond, 1000);
   checkWholeNumber(path, 'rebalance.partitionsAtOnce', partitionsAtOnce, 1);
@@ -42,13 +42,13 @@ export function rebalanceTask(
   context: TaskContext,
   replicas: number,
   draining: number[],
-  { bytesPerSecond, piecesAtOnce }: SpreadPlan,
+  { bytesPerSecond, piecesAtOnce }: RebalancePlan,
 ): TaskPlan {
   const ids = Array.from({ length: replicas }, (_, ordinal) => ordinal);
   const rebalance = newestOnlyTask(
     context,
     'rebalance',
-    Duty.SPREAD,
+    Duty.REBALANCE,
     {
       BROKERS: ids.filter((id) => !draining.includes(id)).join(' '),
       ...(draining.length > 0 && { DRAINING: draining.join(' ') }),

@@ -1,4 +1,4 @@
-import { Duty, FilePlan, SecretMountPlan, SitePlan, TaskPlan, TaskWhen } from '../../../core/plan';
+import { Duty, FilePlan, SecretMountPlan, SitePlan, TaskPlan, TaskKind } from '../../../core/plan';
 import { dnsName } from '../../../core/platform/network';
 import { contentHash } from '../../../render/builtin/content-hash';
 import { CertificateOwner, tlsSecretName } from '../../../workloads/cluster/clients/credentials';
@@ -59,16 +59,16 @@ export function toolTask(
 ): TaskPlan {
   return {
     name,
-    when: TaskWhen.ONCE,
+    kind: TaskKind.JOB,
     job: SHARED_JOB_NAME,
     image,
     command: ['bash', `/etc/task/files/${name}.sh`],
-    user: KAFKA_USER,
+    runAsUser: KAFKA_USER,
     ...KAFKA_TOOLS,
     environment: { MEMBER_DIR: '/run/task', ...environment },
     files: [...KAFKA_TOOLS.files, script(`${name}.sh`), ...extraFiles],
     fatalExitCodes: [REFUSED_EXIT_CODE],
-    closed: true,
+    deniesIngress: true,
   };
 }
 

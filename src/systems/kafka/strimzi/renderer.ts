@@ -16,7 +16,7 @@ const DUTIES_WITHOUT_JOB: readonly Duty[] = [
   Duty.CONTENTS,
   Duty.PRINCIPALS,
   Duty.PASSWORDS,
-  Duty.SPREAD,
+  Duty.REBALANCE,
   Duty.STATE_VERSION,
   Duty.SETTINGS,
 ];

@@ -1,5 +1,5 @@
 import { refuse } from '../../../core/guarantees/message';
-import { BackupPlan, PromisePlan, WorkloadPlan } from '../../../core/plan';
+import { BackupPlan, GuaranteeFacts, WorkloadPlan } from '../../../core/plan';
 import { nearestWholeNumber } from '../../../core/props/hint-code';
 import { formatValue } from '../../../core/props/values';
 import { majorOf } from '../../../core/props/version';
@@ -22,7 +22,7 @@ export const MIN_ARCHIVE_RPO_SECONDS = MIN_ARCHIVE_TIMEOUT_SECONDS + UPLOAD_SECO
  * default is five minutes.
  * https://www.postgresql.org/docs/17/runtime-config-wal.html#GUC-ARCHIVE-TIMEOUT
  */
-export function archiveTimeoutSeconds({ recoveryPointSeconds = Infinity }: PromisePlan): number {
+export function archiveTimeoutSeconds({ recoveryPointSeconds = Infinity }: GuaranteeFacts): number {
   return Math.min(300, Math.max(MIN_ARCHIVE_TIMEOUT_SECONDS, recoveryPointSeconds - UPLOAD_SECONDS));
 }
 
@@ -32,18 +32,18 @@ export function backupPlan(request: PlanRequest, options: PostgresBackupOptions)
 }
 
 function scheduledBackupPlan(request: PlanRequest, options: PostgresBackupOptions): BackupPlan {
-  const { path, promise, storage, operatorName } = request;
+  const { path, guarantees, storage, operatorName } = request;
   checkParallelWalUploads(request, options);
   if (operatorName === undefined) return fullCopyBackupPlan(request, options);
   // The archive provides the recovery point, so the schedule does not depend on it.
   const baseBackups = fullCopyBackupPlan(
-    { ...request, promise: { ...promise, recoveryPointSeconds: undefined } },
+    { ...request, guarantees: { ...guarantees, recoveryPointSeconds: undefined } },
     options,
   );
   return {
     ...baseBackups,
     parallelWalUploads: options.parallelWalUploads,
-    losesSeconds: archiveTimeoutSeconds(promise) + UPLOAD_SECONDS,
+    losesSeconds: archiveTimeoutSeconds(guarantees) + UPLOAD_SECONDS,
     // The WAL since the last full backup is replayed. It is assumed to be no larger than the volume.
     restoresSeconds: baseBackups.restoresSeconds + Math.ceil(storage.bytes / backupBytesPerSecond(path, options)),
   };

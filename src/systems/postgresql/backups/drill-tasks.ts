@@ -1,7 +1,7 @@
 import { archiveFolder } from './backups';
 import { sessionOptions } from './session-options';
 import { refuse } from '../../../core/guarantees/message';
-import { TaskPlan, TaskWhen, WorkloadPlan } from '../../../core/plan';
+import { TaskPlan, TaskKind, WorkloadPlan } from '../../../core/plan';
 import { MIB } from '../../../core/props/bytes';
 import { formatValue } from '../../../core/props/values';
 import { drillTask } from '../../../workloads/cluster/drill';
@@ -69,8 +69,8 @@ export function withDrillDatabase(drill: TaskPlan, database?: string): TaskPlan 
  * Returns the longest interval of heartbeats with which the archive of an idle database meets `recoveryPoint`. If no
  * interval does, the drill accepts data that is older by the difference.
  */
-function chooseHeartbeatInterval({ promise, backup }: WorkloadPlan): { minutes: number; maxDataAgeSeconds: number } {
-  const { recoveryPointSeconds = DEFAULT_MAX_AGE_SECONDS } = promise;
+function chooseHeartbeatInterval({ guarantees, backup }: WorkloadPlan): { minutes: number; maxDataAgeSeconds: number } {
+  const { recoveryPointSeconds = DEFAULT_MAX_AGE_SECONDS } = guarantees;
   const maxAgeAtInterval = (minutes: number) => minutes * 60 + HEARTBEAT_START_SECONDS + backup!.losesSeconds;
   const minutes = HEARTBEAT_MINUTES.find((each) => maxAgeAtInterval(each) <= recoveryPointSeconds) ?? 1;
   return { minutes, maxDataAgeSeconds: Math.max(recoveryPointSeconds, maxAgeAtInterval(minutes)) };
@@ -81,17 +81,17 @@ function chooseHeartbeatInterval({ promise, backup }: WorkloadPlan): { minutes: 
  * nothing, which in the store looks like an archive that has stopped.
  */
 function heartbeatTask(plan: WorkloadPlan, minutes: number): TaskPlan {
-  const [{ image, user }] = plan.components;
+  const [{ image, runAsUser }] = plan.components;
   const login = setupLogin(plan);
   return {
     ...login,
     name: HEARTBEAT,
-    when: TaskWhen.SCHEDULE,
+    kind: TaskKind.CRON_JOB,
     schedule: minutes === 1 ? '* * * * *' : `*/${minutes} * * * *`,
     timeZone: 'Etc/UTC',
-    deadlineSeconds: 300,
+    activeDeadlineSeconds: 300,
     image,
-    user,
+    runAsUser,
     // A network plugin that enforces NetworkPolicies admits a new pod with a delay, and each retry would be a new pod.
     // The deadline limits the wait.
     command: [
@@ -110,7 +110,7 @@ function heartbeatTask(plan: WorkloadPlan, minutes: number): TaskPlan {
       PGSSLROOTCERT: `${login.secrets[0].path}/ca.crt`,
     },
     files: [],
-    closed: true,
+    deniesIngress: true,
     uses: [PORT.name],
   };
 }

@@ -83,7 +83,7 @@ export class Captures {
     return {
       // not the pooler, which does not pass on the replication protocol
       host: dnsName(plan.site, serviceHostName(plan, PRIMARY)),
-      port: PORT.number,
+      port: PORT.containerPort,
       sslMode: 'verify-full',
       ...login,
       hasFailoverSlot: this.standbyCount > 0,

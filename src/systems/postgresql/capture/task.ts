@@ -22,8 +22,8 @@ export const CAPTURES_TASK = {
     script('captures.sh'),
     ...[PUBLISH_FILE, REPORT_FILE, LOSSES_FILE].map(({ name, parts }) => sqlFile(name, parts)),
   ],
-  deadlineSeconds: 240,
-  closed: true,
+  activeDeadlineSeconds: 240,
+  deniesIngress: true,
 } satisfies Partial<TaskPlan>;
 
 /**
@@ -32,14 +32,14 @@ export const CAPTURES_TASK = {
  * it as a standby, until this task has dropped the original.
  */
 export function capturesTask(plan: WorkloadPlan, captures: readonly Capture[], hasOperator: boolean): TaskPlan {
-  const [{ image, user, replicas }] = plan.components;
+  const [{ image, runAsUser, replicas }] = plan.components;
   const login = hasOperator ? setupLogin(plan) : adminLogin(plan);
   const standbys = replicas - 1;
   return {
     ...CAPTURES_TASK,
     ...(standbys > 0 && { schedule: '* * * * *' }),
     image,
-    user,
+    runAsUser,
     environment: {
       ...login.environment,
       ...(standbys > 0 && {

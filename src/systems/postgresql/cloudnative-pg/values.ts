@@ -2,7 +2,7 @@ import { CloudNativePgProps } from './props';
 import { CHART_REPOSITORY } from './release';
 import { refuse } from '../../../core/guarantees/message';
 import { Fields } from '../../../core/manifests/value';
-import { PodPlan } from '../../../core/plan';
+import { PodOptions } from '../../../core/plan';
 import { orNone, withoutUndefined } from '../../../core/plan/absent';
 import { formatValue } from '../../../core/props/values';
 import { withoutVPrefix } from '../../../core/props/version';
@@ -35,7 +35,7 @@ export function cloudNativePgValues(
 }
 
 /** Returns the values for pods that the charts of the operator and of its plugin share. */
-export function sharedPodValues(path: string, pods: PodPlan | undefined): Fields {
+export function sharedPodValues(path: string, pods: PodOptions | undefined): Fields {
   return withoutUndefined({
     ...podChartValues(path, pods),
     ...pullSecretValues(pods),

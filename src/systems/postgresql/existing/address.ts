@@ -28,7 +28,7 @@ export function resolveServerAddress(
 ): ServerAddress {
   const call = (prop: string) => ({ path, what: prefix + prop });
   const host = resolveHost(scope, call('host'), props.host);
-  const port = resolvePort(call('port'), props.port, PORT.number);
+  const port = resolvePort(call('port'), props.port, PORT.containerPort);
   if (props.plaintext === true) return { host, port, sslMode: 'disable' };
   const source = props.ca?._source;
   const caCount = source?.pem?.match(/-----BEGIN CERTIFICATE-----/g)?.length;

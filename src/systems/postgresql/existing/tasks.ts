@@ -54,14 +54,14 @@ function connectionFields({
   image,
   login,
   acceptsTransactionMode,
-}: JobAccess): TaskLogin & Pick<TaskPlan, 'image' | 'user'> {
+}: JobAccess): TaskLogin & Pick<TaskPlan, 'image' | 'runAsUser'> {
   const environment = {
     ...login.environment,
     PGSERVICE: SERVICE,
     PGSERVICEFILE: `/etc/task/files/${SERVICE_FILE}`,
     ...(acceptsTransactionMode && { [ACCEPTS_TRANSACTION_MODE]: 'true' }),
   };
-  return { ...login, image, user: JOB_USER, environment };
+  return { ...login, image, runAsUser: JOB_USER, environment };
 }
 
 const PLAIN_PASSWORD = sqlFile('plain-password.sql', [

@@ -1,6 +1,6 @@
 import { SOURCE_FILES } from './source-sql';
 import { targetFiles } from './sql';
-import { TaskPlan, TaskWhen, WorkloadPlan } from '../../../core/plan';
+import { TaskPlan, TaskKind, WorkloadPlan } from '../../../core/plan';
 import { MIB } from '../../../core/props/bytes';
 import { contentHash } from '../../../render/builtin/content-hash';
 import { currentJobConfigMapName, partName, TASK_HASH_LENGTH } from '../../../render/builtin/names';
@@ -31,7 +31,7 @@ export function importTask(
   plan: WorkloadPlan,
   { database, options, sourceLogin, hasOperator, initializeAgain }: ImportRequest,
 ): TaskPlan {
-  const [{ image, user, volumes, settings }] = plan.components;
+  const [{ image, runAsUser, volumes, settings }] = plan.components;
   const [dataVolume, walVolume] = volumes!;
   // The Job reserves max_wal_size, which takes no space beside the data if the WAL has its own volume.
   const volumeBytes = dataVolume.bytes! + (walVolume ? parseSettingBytes(settings!.max_wal_size, MIB) : 0);
@@ -42,9 +42,9 @@ export function importTask(
   const current = currentJobConfigMapName(plan, name);
   return {
     name,
-    when: TaskWhen.ONCE,
+    kind: TaskKind.JOB,
     image,
-    user,
+    runAsUser,
     command: ['bash', '/etc/task/files/import.sh'],
     // pg_dump and psql each hold a few copies of the largest row.
     memoryBytes: 1024 * MIB,
@@ -76,7 +76,7 @@ export function importTask(
     ],
     fatalExitCodes: [EXIT_REFUSED],
     exclusive: true,
-    closed: true,
+    deniesIngress: true,
     uses: [PORT.name],
   };
 }

@@ -1,10 +1,10 @@
 import {
   Audience,
-  CheckPlan,
-  ComponentLife,
+  ProbePlan,
+  ComponentKind,
   ComponentPlan,
   PortPlan,
-  UpdateOrder,
+  UpdateStrategy,
   WorkloadPlan,
 } from '../../../core/plan';
 import { MIB } from '../../../core/props/bytes';
@@ -24,13 +24,13 @@ import { serviceHostName, METRICS, METRICS_ROLE, metricsSecret, PORT, PRIMARY } 
 const USER_ID = 65534;
 const TLS_PATH = '/etc/postgresql/tls';
 
-export const METRICS_PORT: PortPlan = { name: 'metrics', number: 9187, audience: Audience.MONITORING };
+export const METRICS_PORT: PortPlan = { name: 'metrics', containerPort: 9187, audience: Audience.MONITORING };
 
 /** The page at the root does not depend on the server. */
-const HTTP_PROBE: CheckPlan = {
+const HTTP_PROBE: ProbePlan = {
   command: [],
-  http: { path: '/', port: METRICS_PORT.name },
-  everySeconds: 10,
+  httpGet: { path: '/', port: METRICS_PORT.name },
+  periodSeconds: 10,
   timeoutSeconds: 5,
 };
 
@@ -59,7 +59,7 @@ function exporterComponent(
   const { mounts: _, environment: __, secretVariables: ___, ...pod } = withoutAddedContainers(pods);
   return {
     name: METRICS,
-    life: ComponentLife.STATELESS,
+    kind: ComponentKind.DEPLOYMENT,
     replicas: 1,
     image: checkImage(path, 'exporterImage', image ?? imageName(IMAGES.postgresExporter, imageRegistry)),
     command: [
@@ -68,20 +68,20 @@ function exporterComponent(
       '--collection-timeout=8s',
       ...UNUSED_COLLECTORS.map((name) => `--no-collector.${name}`),
     ],
-    user: USER_ID,
+    runAsUser: USER_ID,
     resources: { cpuMillis: 20, memoryBytes: 64 * MIB },
     temporaryBytes: MIB,
     ports: [METRICS_PORT],
     environment: {
-      DATA_SOURCE_URI: `${serviceHostName(plan, PRIMARY)}:${PORT.number}/postgres?sslmode=verify-full&sslrootcert=${TLS_PATH}/ca.crt&connect_timeout=3`,
+      DATA_SOURCE_URI: `${serviceHostName(plan, PRIMARY)}:${PORT.containerPort}/postgres?sslmode=verify-full&sslrootcert=${TLS_PATH}/ca.crt&connect_timeout=3`,
       DATA_SOURCE_USER: METRICS_ROLE,
     },
     secretVariables: [{ name: 'DATA_SOURCE_PASS', secretName: metricsSecret(plan.name), key: 'password' }],
     secrets: [{ name: 'tls', secretName: plan.certificates[0].secretName, path: TLS_PATH, key: 'ca.crt' }],
-    gate: HTTP_PROBE,
-    alive: HTTP_PROBE,
+    readinessProbe: HTTP_PROBE,
+    livenessProbe: HTTP_PROBE,
     // two exporters would count everything twice
-    update: { order: UpdateOrder.ALL_AT_ONCE },
+    update: { strategy: UpdateStrategy.RECREATE },
     ...(pods && { pod }),
   };
 }

@@ -1,12 +1,12 @@
 import { refuse } from '../../../core/guarantees/message';
 import {
   Audience,
-  ComponentLife,
+  ComponentKind,
   ComponentPlan,
   GroupPlan,
   LossEffect,
   Takeover,
-  UpdateOrder,
+  UpdateStrategy,
 } from '../../../core/plan';
 import { MIB } from '../../../core/props/bytes';
 import { enumMemberCode } from '../../../core/props/hint-code';
@@ -29,7 +29,7 @@ export function poolerComponent(
   server: ComponentPlan,
 ): ComponentPlan {
   const { replicas = 2, mode = PostgresPoolMode.SESSION, config = {} } = options;
-  const { path, promise, site, pods } = request;
+  const { path, guarantees, site, pods } = request;
   checkWholeNumber(path, 'pooler.replicas', replicas, 1, 2);
   for (const [name, value] of Object.entries(config)) {
     const what = `pooler.config['${name}']`;
@@ -50,10 +50,10 @@ export function poolerComponent(
   );
   return {
     name: POOLER,
-    life: ComponentLife.STATELESS,
+    kind: ComponentKind.DEPLOYMENT,
     replicas,
     image: checkImage(path, 'pooler.image', options.image ?? imageName(IMAGES.pgbouncer, request.imageRegistry)),
-    user: 998,
+    runAsUser: 998,
     resources: { cpuMillis: 100, memoryBytes: 256 * MIB },
     ports: [{ ...PORT, audience: Audience.CLIENTS }],
     settings: {
@@ -62,9 +62,9 @@ export function poolerComponent(
       ...config,
       pool_mode: mode,
     },
-    gate: { command: ['pg_isready'], everySeconds: 10, timeoutSeconds: 5 },
-    placement: memberPlacement(promise, site, replicas),
-    update: { order: UpdateOrder.SERIAL },
+    readinessProbe: { command: ['pg_isready'], periodSeconds: 10, timeoutSeconds: 5 },
+    placement: memberPlacement(guarantees, site, replicas),
+    update: { strategy: UpdateStrategy.ROLLING_UPDATE },
     pod: pods,
   };
 }

@@ -41,7 +41,7 @@ export function poolerEdits({ pooler }: PostgresOptions): PropEdits<EngineReques
  * replication
  */
 export function checkReplication(request: PlanRequest): void {
-  const { path, replicas, promise, operatorName } = request;
+  const { path, replicas, guarantees, operatorName } = request;
   const addOperator = suggestOperator(request);
   if (operatorName !== undefined && operatorName !== 'cloudnative-pg') {
     refuse({
@@ -60,15 +60,15 @@ export function checkReplication(request: PlanRequest): void {
       change: `${addOperator}, or write replicas: 1 and ${SURVIVES_NONE_CODE}`,
     });
   }
-  if (operatorName === undefined && promise.survives !== Failure.NONE) {
+  if (operatorName === undefined && guarantees.survives !== Failure.NONE) {
     refuse({
       path,
       what: 'guarantees.survives',
-      problem: `${formatEnumConstant('Failure', promise.survives)}${promise.survives === Failure.NODE ? ', the default,' : ''} needs an operator, because ${because}`,
+      problem: `${formatEnumConstant('Failure', guarantees.survives)}${guarantees.survives === Failure.NODE ? ', the default,' : ''} needs an operator, because ${because}`,
       change: `write replicas: 3 and ${addOperator}, or write ${SURVIVES_NONE_CODE}`,
     });
   }
-  if (replicas === 2 && promise.keepsAcknowledgedWrites) {
+  if (replicas === 2 && guarantees.keepsAcknowledgedWrites) {
     refuse({
       path,
       what: 'replicas',
@@ -85,10 +85,10 @@ export function checkReplication(request: PlanRequest): void {
  * so that one copy remains. That is also the smallest number with which CloudNativePG's quorum check (R + W > N)
  * permits the failover: https://cloudnative-pg.io/docs/1.30/failover
  */
-export function replicationGroup({ replicas, promise, site }: PlanRequest): GroupPlan {
+export function replicationGroup({ replicas, guarantees, site }: PlanRequest): GroupPlan {
   const lostInstances =
-    promise.survives === Failure.ZONE && site.zones.length > 1 ? evenShare(replicas, site.zones.length) : 1;
-  const acknowledgedBy = replicas > 1 && promise.keepsAcknowledgedWrites ? lostInstances + 1 : 1;
+    guarantees.survives === Failure.ZONE && site.zones.length > 1 ? evenShare(replicas, site.zones.length) : 1;
+  const acknowledgedBy = replicas > 1 && guarantees.keepsAcknowledgedWrites ? lostInstances + 1 : 1;
   return {
     name: 'instances',
     components: [SERVER],

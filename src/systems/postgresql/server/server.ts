@@ -1,7 +1,7 @@
 import { PORT, SERVER, SYSTEM, VOLUME_PATH } from '../identity';
 import { checkHarmlessImage } from './images';
 import { refuse } from '../../../core/guarantees/message';
-import { Audience, ComponentLife, ComponentPlan, UpdateOrder, VolumePlan } from '../../../core/plan';
+import { Audience, ComponentKind, ComponentPlan, UpdateStrategy, VolumePlan } from '../../../core/plan';
 import { MIB } from '../../../core/props/bytes';
 import { checkImage } from '../../../core/props/image';
 import { imageName, IMAGES } from '../../../core/props/known-images';
@@ -35,7 +35,7 @@ const WAL_PATH = '/var/lib/postgresql/wal';
 
 /** Returns the parts of the instances that are the same with and without an operator. */
 export function serverComponent(request: PlanRequest, options: PostgresOptions): ComponentPlan {
-  const { path, resources, storage, pods, promise, site, replicas } = request;
+  const { path, resources, storage, pods, guarantees, site, replicas } = request;
   const defaults = request.operatorName === undefined ? OFFICIAL_IMAGE : OPERATOR_IMAGE;
   const memoryBytes = resources.memoryBytes ?? 2048 * MIB;
   if (memoryBytes < defaults.minMebibytes * MIB) {
@@ -55,13 +55,13 @@ export function serverComponent(request: PlanRequest, options: PostgresOptions):
   const sharedBuffers = { name: 'shared_buffers', bytes: parseSettingBytes(settings.shared_buffers, 8192) };
   return {
     name: SERVER,
-    life: ComponentLife.MEMBER,
+    kind: ComponentKind.STATEFUL_SET,
     replicas,
     image:
       options.image === undefined
         ? imageName(defaults.image, request.imageRegistry, options.version.version)
         : checkCustomImage(request, options.image, options.version),
-    user: defaults.user,
+    runAsUser: defaults.user,
     resources: {
       ...resources,
       cpuMillis: requestedCpuMillis(resources, 500),
@@ -72,14 +72,14 @@ export function serverComponent(request: PlanRequest, options: PostgresOptions):
     settings,
     volumes,
     // /usr/bin/pg_isready is a wrapper in Perl.
-    gate: {
+    readinessProbe: {
       command: [`/usr/lib/postgresql/${options.version.major}/bin/pg_isready`],
-      everySeconds: 5,
+      periodSeconds: 5,
       timeoutSeconds: 5,
     },
-    farewell: { waitSeconds: 0, stopSeconds: STOP_SECONDS, graceSeconds: STOP_SECONDS },
-    placement: memberPlacement(promise, site, replicas),
-    update: { order: UpdateOrder.SERIAL },
+    termination: { preStopSeconds: 0, stopSeconds: STOP_SECONDS, gracePeriodSeconds: STOP_SECONDS },
+    placement: memberPlacement(guarantees, site, replicas),
+    update: { strategy: UpdateStrategy.ROLLING_UPDATE },
     pod: pods,
   };
 }
@@ -98,7 +98,7 @@ function checkNoPassword({ path, pods }: PlanRequest): void {
 
 function checkStorage({ path, storage }: PlanRequest): void {
   const change = 'write storage: DataStorage.persistent(Size.gibibytes(1))';
-  if (!storage.durable) {
+  if (!storage.persistent) {
     refuse({ path, what: 'storage', problem: 'a new pod would start without the databases and users', change });
   }
   if (storage.bytes < MIN_STORAGE_BYTES) {
@@ -119,7 +119,7 @@ function walVolumes({ path, storage }: PlanRequest, { walStorage }: PostgresOpti
   const wal = walStorage.toRequest();
   const reject = (problem: string) =>
     refuse({ path, what: 'walStorage', problem, change: `write walStorage: ${example}` });
-  if (!wal.durable) reject("a new pod would lack the write-ahead log (WAL), without which the server can't start");
+  if (!wal.persistent) reject("a new pod would lack the write-ahead log (WAL), without which the server can't start");
   if (wal.bytes < MIN_STORAGE_BYTES) reject(`the write-ahead log (WAL) needs ${MIN_STORAGE_BYTES / MIB} MiB or more`);
   const { bytes, storageClass = storage.storageClass } = wal;
   return [{ ...dataVolume(WAL_PATH, { ...storage, bytes, storageClass }), name: 'wal' }];

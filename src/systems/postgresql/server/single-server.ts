@@ -42,7 +42,7 @@ export function singleServer(request: PlanRequest, plan: WorkloadPlan, initializ
     backup,
   } = plan;
   const superuser = superuserCertificate(plan);
-  const { graceSeconds } = server.farewell!;
+  const { gracePeriodSeconds } = server.termination!;
   checkInitializeAgain(request.path, initializeAgain);
   return {
     ...server,
@@ -53,16 +53,16 @@ export function singleServer(request: PlanRequest, plan: WorkloadPlan, initializ
       ...Object.entries(server.settings!).map(([name, value]) => `--${name}=${value}`),
     ],
     environment: { CLUSTER: request.name, PGDATA: DATA_PATH },
-    alive: {
+    livenessProbe: {
       command: ['bash', `${FILES_PATH}/alive.sh`],
-      everySeconds: 15,
+      periodSeconds: 15,
       timeoutSeconds: LIVENESS_TIMEOUT_SECONDS,
     },
-    farewell: {
-      command: ['bash', `${FILES_PATH}/stop.sh`],
-      waitSeconds: STOP_WAIT_SECONDS,
-      stopSeconds: graceSeconds - STOP_WAIT_SECONDS,
-      graceSeconds,
+    termination: {
+      preStop: ['bash', `${FILES_PATH}/stop.sh`],
+      preStopSeconds: STOP_WAIT_SECONDS,
+      stopSeconds: gracePeriodSeconds - STOP_WAIT_SECONDS,
+      gracePeriodSeconds,
     },
     // initdb and peer authentication look it up
     userName: 'postgres',
@@ -87,7 +87,7 @@ export function singleServer(request: PlanRequest, plan: WorkloadPlan, initializ
       {
         name: 'shm',
         path: '/dev/shm',
-        durable: false,
+        persistent: false,
         inMemory: true,
         bytes: Math.floor(server.resources.memoryBytes / 2 / MIB) * MIB,
       },
@@ -102,7 +102,7 @@ export function singleServer(request: PlanRequest, plan: WorkloadPlan, initializ
       },
     ],
     // also without backups, so that declaring them does not restart the server
-    configs: [
+    configMaps: [
       {
         name: 'newest-backup',
         configMapName: newestBackupConfigMap(request.name),

@@ -286,10 +286,10 @@ export function losesCommits(name: string, value: string | undefined, hasStandby
 
 /** Returns the user's settings with which a crash loses acknowledged commits. */
 export function settingConflicts(
-  { promise, replicas }: PlanRequest,
+  { guarantees, replicas }: PlanRequest,
   config: Record<string, string> = {},
 ): ConflictPlan[] {
-  if (!promise.keepsAcknowledgedWrites) return [];
+  if (!guarantees.keepsAcknowledgedWrites) return [];
   const isUnsafe = (name: string) => losesCommits(name, config[name], replicas > 1);
   return DURABILITY_SETTINGS.filter(isUnsafe).map((name) => ({
     setting: `config['${name}']`,

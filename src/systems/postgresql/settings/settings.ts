@@ -17,8 +17,8 @@ const CHECKPOINT_SECONDS = 300;
  * `checkpoint_timeout` before it first applies `archive_timeout`, so a single instance gets the same value for both.
  * With several instances the operator promotes a standby instead, which wakes the checkpointer.
  */
-function archiveSettings({ replicas, promise }: PlanRequest): Record<string, string> {
-  const seconds = archiveTimeoutSeconds(promise);
+function archiveSettings({ replicas, guarantees }: PlanRequest): Record<string, string> {
+  const seconds = archiveTimeoutSeconds(guarantees);
   return {
     archive_timeout: `${seconds}s`,
     ...(replicas === 1 && seconds < CHECKPOINT_SECONDS && { checkpoint_timeout: `${seconds}s` }),

@@ -12,7 +12,7 @@ import { PostgresDatabase } from '../postgres-database';
 import { PostgresUser } from '../postgres-user';
 import { script } from '../scripts';
 import { SetupDeclarations, setupFiles } from './setup-sql';
-import { FilePlan, PermissionPlan, TaskPlan, TaskWhen, WorkloadPlan } from '../../../core/plan';
+import { FilePlan, PolicyRule, TaskPlan, TaskKind, WorkloadPlan } from '../../../core/plan';
 import { MIB } from '../../../core/props/bytes';
 import { majorOf } from '../../../core/props/version';
 import { contentHash } from '../../../render/builtin/content-hash';
@@ -55,14 +55,16 @@ type PasswordUser = Pick<PostgresUser, 'roleName' | 'secretName' | '_hasOwnSecre
   Partial<Pick<PostgresUser, '_options'>>;
 
 /** The parts of the task that depend on the kind of its server. */
-export type SetupServer = Required<Pick<TaskPlan, 'image' | 'user' | 'environment' | 'secrets' | 'secretVariables'>> & {
+export type SetupServer = Required<
+  Pick<TaskPlan, 'image' | 'runAsUser' | 'environment' | 'secrets' | 'secretVariables'>
+> & {
   /** Whether the task sets the passwords in the server. Otherwise an operator does. */
   readonly setsPasswords: boolean;
   /** The script that setup.sh includes as open-cluster.sh. */
   readonly openClusterScript?: string;
   /** The SQL files, and any other files that psql needs for this server. */
   readonly sql: FilePlan[];
-  readonly permissions?: PermissionPlan[];
+  readonly permissions?: PolicyRule[];
   readonly createdSecrets?: string[];
 };
 
@@ -73,11 +75,11 @@ function primarySiteTask(plan: WorkloadPlan, setup: SetupOptions): TaskPlan {
     ...setup.users,
     ...(hasExporter ? [{ roleName: METRICS_ROLE, secretName: metricsSecret(plan.name), _hasOwnSecret: false }] : []),
   ];
-  const [{ image, user }] = plan.components;
+  const [{ image, runAsUser }] = plan.components;
   const sql = setupFiles({ ...setup, hasExporter }, majorOf(plan.version));
   const server = {
     image,
-    user,
+    runAsUser: runAsUser,
     sql,
     ...(hasOperator ? operatorSetupServer(plan, setup) : builtinSetupServer(plan, initializeAgain)),
   };
@@ -87,7 +89,7 @@ function primarySiteTask(plan: WorkloadPlan, setup: SetupOptions): TaskPlan {
 function operatorSetupServer(
   plan: WorkloadPlan,
   { captures = [] }: SetupOptions,
-): Omit<SetupServer, 'image' | 'user' | 'sql'> {
+): Omit<SetupServer, 'image' | 'runAsUser' | 'sql'> {
   const login = setupLogin(plan);
   return {
     ...login,
@@ -105,7 +107,10 @@ export function restoreVariable({ restore, backup }: WorkloadPlan): Record<strin
   return restore ? { RESTORE: contentHash([restore, backup?.store], 10) } : {};
 }
 
-function builtinSetupServer(plan: WorkloadPlan, initializeAgain?: string): Omit<SetupServer, 'image' | 'user' | 'sql'> {
+function builtinSetupServer(
+  plan: WorkloadPlan,
+  initializeAgain?: string,
+): Omit<SetupServer, 'image' | 'runAsUser' | 'sql'> {
   const login = adminLogin(plan);
   const initialized = initializedSecret(plan.name, initializeAgain);
   const newestBackup = newestBackupConfigMap(plan.name);
@@ -125,7 +130,7 @@ export function setupScriptTask(
   databases: readonly PostgresDatabase[],
   users: readonly PasswordUser[],
 ): TaskPlan {
-  const { image, user, setsPasswords, openClusterScript, permissions = [], createdSecrets = [] } = server;
+  const { image, runAsUser, setsPasswords, openClusterScript, permissions = [], createdSecrets = [] } = server;
   const replacement = jobReplacement(plan, SETUP);
   const passwords = users.map(({ roleName, secretName }, index) => ({
     name: `password-${index}`,
@@ -141,9 +146,9 @@ export function setupScriptTask(
   const generatedSecrets = generatedUsers.map(({ secretName }) => secretName);
   const task: TaskPlan = {
     name: SETUP,
-    when: TaskWhen.ONCE,
+    kind: TaskKind.JOB,
     image,
-    user,
+    runAsUser,
     command: ['bash', '/etc/task/files/setup.sh'],
     memoryBytes: 64 * MIB,
     cpuMillis: 50,
@@ -173,7 +178,7 @@ export function setupScriptTask(
     ],
     createdSecrets: [...generatedSecrets, ...createdSecrets],
     exclusive: true,
-    closed: true,
+    deniesIngress: true,
   };
   return withSecretOwner(task, plan, generatedSecrets);
 }

@@ -16,7 +16,7 @@ export function sparkRenderer(version: string, usesVolcano: boolean): Renderer {
   return {
     name,
     issuesCertificates: false,
-    operationsOf: ({ components }) => (components.some(({ finish }) => finish) ? BATCH_OPERATIONS : STREAM_OPERATIONS),
+    operationsOf: ({ components }) => (components.some(({ job }) => job) ? BATCH_OPERATIONS : STREAM_OPERATIONS),
     render: (scope, plan) =>
       customJobWorkload(scope, plan, name, (current) => sparkObjects(scope.node.path, current, usesVolcano), {
         freeFields: FREE_FIELDS,

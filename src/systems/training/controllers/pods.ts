@@ -55,16 +55,16 @@ interface RoleTemplateOptions {
  * drivers, and a TPU slice.
  */
 function roleAsComponent({ site }: WorkloadPlan, { component }: Training, role: RolePlan): ComponentPlan {
-  const { ranks: _, nodeFolders, exclusiveBy, temporaryBytes, ...rest } = component;
+  const { ranks: _, hostPaths, exclusiveTopologyKey, temporaryBytes, ...rest } = component;
   const inherited =
-    role.resources && !role.resources.devices && temporaryBytes
+    role.resources && !role.resources.extendedResources && temporaryBytes
       ? admittedVolumeBytes(site, temporaryBytes)
       : temporaryBytes;
   return {
     ...rest,
-    ...(!role.resources && { nodeFolders, exclusiveBy }),
+    ...(!role.resources && { hostPaths, exclusiveTopologyKey }),
     resources: role.resources ?? component.resources,
-    temporaryBytes: role.resources?.diskBytes ?? inherited,
+    temporaryBytes: role.resources?.ephemeralStorageBytes ?? inherited,
     pod: role.pod ?? component.pod,
   };
 }

@@ -65,8 +65,8 @@ export function resolveTraining(
   return training;
 }
 
-function maxRestartsOf({ groups }: WorkloadPlan, { name, finish }: ComponentPlan): number {
-  return groups.find(({ components }) => components.includes(name))?.startOvers ?? finish?.attempts ?? 0;
+function maxRestartsOf({ groups }: WorkloadPlan, { name, job }: ComponentPlan): number {
+  return groups.find(({ components }) => components.includes(name))?.maxRestarts ?? job?.backoffLimit ?? 0;
 }
 
 function describeController({ constructName, kind }: ControllerProfile): string {

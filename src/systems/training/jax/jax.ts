@@ -1,5 +1,5 @@
 import { refuse } from '../../../core/guarantees/message';
-import { DoneWhen, WorkloadPlan } from '../../../core/plan';
+import { SuccessPolicy, WorkloadPlan } from '../../../core/plan';
 import { checkWholeNumber } from '../../../core/props/values';
 import { formatCommandCode } from '../../../workloads/training/command';
 import { ITrainingFramework, TrainingRequest } from '../../../workloads/training/framework';
@@ -61,7 +61,7 @@ class JaxFramework implements ITrainingFramework {
       component: 'node',
       port: PORT,
       ranks: { strategy: 'distributed', roles: [{ name: 'node', replicas: nodes }], port: 'coordinator', environment },
-      doneWhen: DoneWhen.ALL,
+      successPolicy: SuccessPolicy.ALL,
     });
   }
 }

@@ -3,7 +3,7 @@ import { checkLauncher } from './launchers';
 import { refuse, warn } from '../../../core/guarantees/message';
 import { refuseUnlessAccepted } from '../../../core/guarantees/named-violations';
 import { Rule } from '../../../core/guarantees/rule';
-import { DoneWhen, ElasticPlan, FarewellPlan, WorkloadPlan } from '../../../core/plan';
+import { SuccessPolicy, ElasticPlan, TerminationPlan, WorkloadPlan } from '../../../core/plan';
 import { formatValue, checkWholeNumber } from '../../../core/props/values';
 import { completeVersion } from '../../../core/props/version';
 import { formatCommandCode } from '../../../workloads/training/command';
@@ -138,7 +138,11 @@ function resolveElastic(
       change: `write nodes: ${minNodes}, or minNodes: ${nodes}`,
     });
   }
-  return { fewest: minNodes, most: nodes, restarts: checkWholeNumber(path, 'elastic.maxRestarts', maxRestarts, 0) };
+  return {
+    minReplicas: minNodes,
+    maxReplicas: nodes,
+    restarts: checkWholeNumber(path, 'elastic.maxRestarts', maxRestarts, 0),
+  };
 }
 
 /** Nodes that are connected by torchrun. */
@@ -152,7 +156,10 @@ class PyTorchFramework implements ITrainingFramework {
 
   public plan(request: TrainingRequest): WorkloadPlan {
     const { nodes, elastic } = this;
-    const devices = Object.values(request.resources.devices ?? {}).reduce((sum, count) => sum + Number(count), 0);
+    const devices = Object.values(request.resources.extendedResources ?? {}).reduce(
+      (sum, count) => sum + Number(count),
+      0,
+    );
     const processes = this.processesPerNode ?? Math.max(1, devices);
     this.checkRequest(request, processes, devices);
     const environment = withoutOverriddenDefaults(request.pods, {
@@ -164,7 +171,7 @@ class PyTorchFramework implements ITrainingFramework {
       ...this.shutdownEnvironment(request),
     });
     return gangPlan(
-      { ...request, farewell: this.resolveShutdown(request) },
+      { ...request, termination: this.resolveShutdown(request) },
       {
         system: 'pytorch',
         component: 'node',
@@ -179,14 +186,14 @@ class PyTorchFramework implements ITrainingFramework {
         },
         // Elastic nodes connect through the first node. When that one is done, a node that joins late would wait for it
         // until the timeout.
-        doneWhen: elastic ? DoneWhen.FIRST : DoneWhen.ALL,
+        successPolicy: elastic ? SuccessPolicy.FIRST : SuccessPolicy.ALL,
         ...(!elastic && processes === 1 && { copiedVariables: LIGHTNING_VARIABLES }),
       },
     );
   }
 
   /** Returns the variable that makes torchrun wait for a last checkpoint, if its default is too short. */
-  private shutdownEnvironment({ farewell: { stopSeconds } }: TrainingRequest): Record<string, string> {
+  private shutdownEnvironment({ termination: { stopSeconds } }: TrainingRequest): Record<string, string> {
     if (stopSeconds <= SHUTDOWN_SECONDS || this.hasShutdownTimeout === false) return {};
     return { TORCH_ELASTIC_SHUTDOWN_TIMEOUT: String(stopSeconds + SHUTDOWN_SLACK_SECONDS) };
   }
@@ -195,10 +202,10 @@ class PyTorchFramework implements ITrainingFramework {
    * Returns the shutdown plan with torchrun's time limit, if that is certain. Refuses a launcher that prevents the
    * last checkpoint, and warns of one that may.
    */
-  private resolveShutdown({ path, command, args, farewell }: TrainingRequest): FarewellPlan {
+  private resolveShutdown({ path, command, args, termination }: TrainingRequest): TerminationPlan {
     const launcher = guessLaunchers(args ?? command).at(-1)?.by;
     // The deepspeed launcher has no handler for SIGTERM: deepspeed/launcher/runner.py of DeepSpeed 0.20.
-    if (launcher === 'deepspeed' && farewell.stopSeconds > 0) {
+    if (launcher === 'deepspeed' && termination.stopSeconds > 0) {
       refuseUnlessAccepted(Rule.DATA_INTEGRITY, LAST_CHECKPOINT, {
         path,
         what: args ? 'args' : 'command',
@@ -210,20 +217,20 @@ class PyTorchFramework implements ITrainingFramework {
     if (
       (launcher !== 'torchrun' && launcher !== 'accelerate') ||
       this.hasShutdownTimeout ||
-      farewell.stopSeconds <= SHUTDOWN_SECONDS
+      termination.stopSeconds <= SHUTDOWN_SECONDS
     ) {
-      return farewell;
+      return termination;
     }
     // The rule can refuse the job, so it only gets a limit that is certain.
     if (this.hasShutdownTimeout === false && parseLauncher(command).by === 'torchrun') {
-      return { ...farewell, killedAfterSeconds: SHUTDOWN_SECONDS };
+      return { ...termination, killedAfterSeconds: SHUTDOWN_SECONDS };
     }
     const complaint = {
       path,
       what: 'checkpoints.takes',
       problem:
         `${launcher === 'accelerate' ? 'accelerate launch uses torchrun, and ' : ''}torchrun of PyTorch before 2.12 kills its processes after ` +
-        `${SHUTDOWN_SECONDS} s, so a last checkpoint of ${farewell.stopSeconds} s is lost`,
+        `${SHUTDOWN_SECONDS} s, so a last checkpoint of ${termination.stopSeconds} s is lost`,
       change:
         this.hasShutdownTimeout === false
           ? 'use PyTorch 2.12 or later and write its version in torchVersion, or make checkpoints faster'
@@ -231,12 +238,12 @@ class PyTorchFramework implements ITrainingFramework {
     };
     if (this.hasShutdownTimeout === false) refuseUnlessAccepted(Rule.DATA_INTEGRITY, LAST_CHECKPOINT, complaint);
     else warn('training/last-checkpoint-lost', complaint);
-    return farewell;
+    return termination;
   }
 
   private checkRequest(request: TrainingRequest, processesPerNode: number, devices: number): void {
     const { path, command, fatalExitCodes, resources } = request;
-    if (devices > 0 && processesPerNode > devices && resources.devices?.[NEURON] === undefined) {
+    if (devices > 0 && processesPerNode > devices && resources.extendedResources?.[NEURON] === undefined) {
       refuse({
         path,
         what: 'framework',
@@ -288,7 +295,7 @@ class PyTorchFramework implements ITrainingFramework {
     const common: AllowedTorchrunOptions = {
       'nnodes': elastic
         ? {
-            validValues: [`${elastic.fewest}:${elastic.most}`],
+            validValues: [`${elastic.minReplicas}:${elastic.maxReplicas}`],
             change: 'set nodes and elastic.minNodes in PyTorch.distributed()',
           }
         : { validValues: [String(nodes), `${nodes}:${nodes}`], change: 'set nodes in PyTorch.distributed()' },
@@ -362,9 +369,9 @@ function processEnvironment(nodes: number): Record<string, string> {
   };
 }
 
-function elasticEnvironment(name: string, { fewest, most, restarts }: ElasticPlan): Record<string, string> {
+function elasticEnvironment(name: string, { minReplicas, maxReplicas, restarts }: ElasticPlan): Record<string, string> {
   return {
-    PET_NNODES: `${fewest}:${most}`,
+    PET_NNODES: `${minReplicas}:${maxReplicas}`,
     PET_MAX_RESTARTS: String(restarts),
     PET_RDZV_BACKEND: 'c10d',
     PET_RDZV_ENDPOINT: `{host:0}:${ELASTIC_PORT}`,

@@ -1,7 +1,7 @@
 import { ContainerResources } from 'cdk8s-plus-27';
 import { EVALUATOR, rolesWithTfConfig, TASK_PORT, TaskRole } from './tf-config';
 import { refuse } from '../../../core/guarantees/message';
-import { DoneWhen, RolePlan, WorkloadPlan } from '../../../core/plan';
+import { SuccessPolicy, RolePlan, WorkloadPlan } from '../../../core/plan';
 import { withoutUndefined } from '../../../core/plan/absent';
 import { checkWholeNumber } from '../../../core/props/values';
 import { sortedJson } from '../../../render/builtin/content-hash';
@@ -62,7 +62,7 @@ export class TensorFlow {
    */
   public static multiWorker(options: MultiWorkerOptions): ITrainingFramework {
     const workers = checkWholeNumber('TensorFlow.multiWorker', 'workers', options.workers, 1);
-    return new TensorFlowFramework('multi-worker', [{ name: 'worker', replicas: workers }], DoneWhen.ALL, {});
+    return new TensorFlowFramework('multi-worker', [{ name: 'worker', replicas: workers }], SuccessPolicy.ALL, {});
   }
 
   /**
@@ -98,7 +98,7 @@ export class TensorFlow {
         change: 'remove alike, or the resources of the roles',
       });
     }
-    return new TensorFlowFramework('parameter-server', tasks, DoneWhen.FIRST, resourcesByRole);
+    return new TensorFlowFramework('parameter-server', tasks, SuccessPolicy.FIRST, resourcesByRole);
   }
 
   private constructor() {}
@@ -109,13 +109,13 @@ class TensorFlowFramework implements ITrainingFramework {
   constructor(
     private readonly strategy: string,
     private readonly tasks: TaskRole[],
-    private readonly doneWhen: DoneWhen,
+    private readonly successPolicy: SuccessPolicy,
     /** The resources of the roles that differ from those of the workers. */
     private readonly resourcesByRole: Record<string, PodResources>,
   ) {}
 
   public plan(request: TrainingRequest): WorkloadPlan {
-    const { devices, ...withoutDevices } = request.resources;
+    const { extendedResources, ...withoutDevices } = request.resources;
     const roleOverrides = (resources: PodResources): Pick<RolePlan, 'resources' | 'pod'> => ({
       resources: {
         ...withoutDevices,
@@ -123,7 +123,7 @@ class TensorFlowFramework implements ITrainingFramework {
         ...(resources.memoryBytes !== undefined && { memoryRequestBytes: undefined }),
         ...withoutUndefined(resources),
       },
-      ...(devices && { pod: request.podsWithoutDevices }),
+      ...(extendedResources && { pod: request.podsWithoutDevices }),
     });
     const ranks = rolesWithTfConfig(this.tasks).map((role) =>
       this.resourcesByRole[role.name] ? { ...role, ...roleOverrides(this.resourcesByRole[role.name]) } : role,
@@ -135,7 +135,7 @@ class TensorFlowFramework implements ITrainingFramework {
       refuse({
         path: request.path,
         what: 'framework',
-        got: `different resources for the role ${differingRole.name}${devices ? ', which has no accelerators' : ''}`,
+        got: `different resources for the role ${differingRole.name}${extendedResources ? ', which has no accelerators' : ''}`,
         expected: 'the same resources for all roles, because all pods of a Kubernetes Job have the same template',
         change:
           'write alike: true in TensorFlow.parameterServer({ ... }), without resources of the roles, or operator: JobSetController.existing({ ... })',
@@ -157,7 +157,7 @@ class TensorFlowFramework implements ITrainingFramework {
         port: 'grpc',
         startPods: trainingTasks.reduce((sum, { replicas }) => sum + replicas, 0),
       },
-      doneWhen: this.doneWhen,
+      successPolicy: this.successPolicy,
     });
   }
 }

@@ -2,7 +2,7 @@ import { SECRET_USERNAME, UserCredentials } from './credentials';
 import { GrantSecretOptions } from './grant-options';
 import { ClientUser } from './protocol';
 import { refuse, warn } from '../../../core/guarantees/message';
-import { Credentials, FilePlan, TaskPlan, TaskWhen, WorkloadPlan } from '../../../core/plan';
+import { Credentials, FilePlan, TaskPlan, TaskKind, WorkloadPlan } from '../../../core/plan';
 import { MIB } from '../../../core/props/bytes';
 import { isObjectName, isSecretKey } from '../../../core/props/object-name';
 import { formatValue } from '../../../core/props/values';
@@ -91,22 +91,22 @@ export class ConnectionSecrets {
    * base64 and openssl.
    * @param passwordCheck the awk program with which another Job skips malformed passwords; see connection-secrets.sh
    */
-  public asTask(plan: WorkloadPlan, image: string, user: number, passwordCheck?: FilePlan): TaskPlan {
+  public asTask(plan: WorkloadPlan, image: string, runAsUser: number, passwordCheck?: FilePlan): TaskPlan {
     const { environment, files, permissions } = jobReplacement(plan, SECRETS_TASK);
     return this.extendTask({
       environment: { ...environment, ...(passwordCheck && { PASSWORD_CHECK: passwordCheck.name }) },
       files: passwordCheck ? [...files, passwordCheck] : files,
       permissions,
       name: SECRETS_TASK,
-      when: TaskWhen.ONCE,
+      kind: TaskKind.JOB,
       image,
-      user,
+      runAsUser,
       command: ['bash', '/etc/task/files/replace-jobs.sh'],
       memoryBytes: 64 * MIB,
       cpuMillis: 50,
       temporaryBytes: 16 * MIB,
       exclusive: true,
-      closed: true,
+      deniesIngress: true,
     });
   }
 

@@ -21,7 +21,7 @@ interface GrantableDatabase {
  */
 export function databaseFlow(database: GrantableDatabase): DatabaseFlow {
   const { flowName: name, keepsAcknowledgedWrites, withoutTransactions, jdbc } = database;
-  const connection = { database: { name, jdbc }, secrets: [], configs: [] };
+  const connection = { database: { name, jdbc }, secrets: [], configMaps: [] };
   return DatabaseFlow._of({
     flowName: name,
     // Reading does not remove the rows, so a restarted program can read them again.

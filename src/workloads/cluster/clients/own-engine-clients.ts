@@ -138,6 +138,6 @@ export class OwnEngineClients {
 
   private portOf({ component, port }: EndpointPlan): number {
     const { ports } = this.plan.components.find(({ name }) => name === component)!;
-    return ports.find(({ name }) => name === port)!.number;
+    return ports.find(({ name }) => name === port)!.containerPort;
   }
 }

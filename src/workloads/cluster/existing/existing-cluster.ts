@@ -14,7 +14,7 @@ import {
   DestinationPlan,
   Failure,
   MechanismPlan,
-  PromisePlan,
+  GuaranteeFacts,
   TaskPlan,
   WorkloadPlan,
 } from '../../../core/plan';
@@ -67,7 +67,7 @@ export class ExistingCluster extends Construct {
   public readonly namespaceName: string;
   public readonly server: ExistingServer;
   /** The guarantees that the program states. */
-  public readonly statedGuarantees: PromisePlan;
+  public readonly statedGuarantees: GuaranteeFacts;
   /** The plan without later tasks. It has no components. */
   public readonly basePlan: WorkloadPlan;
   /** The registry of default images, from the props or the platform. */
@@ -121,13 +121,13 @@ export class ExistingCluster extends Construct {
       system,
       version: 'unknown',
       // no guarantees, because the rules can't check the members of an existing server
-      promise: { survives: Failure.NONE, keepsAcknowledgedWrites: false, servesDuringMaintenance: false },
+      guarantees: { survives: Failure.NONE, keepsAcknowledgedWrites: false, servesDuringMaintenance: false },
       site: withResolvedTokens(this, site),
       existing: { encrypted: !this.server.plaintext, hasOtherLogins: existing.hasOtherLogins },
       scriptImage: this.scriptImage,
       components: [],
       groups: [],
-      budgets: [],
+      pdbs: [],
       endpoints: [],
       certificates: [],
       tasks: [],

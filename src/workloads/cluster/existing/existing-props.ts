@@ -1,7 +1,7 @@
 import { ISecret } from 'cdk8s-plus-27';
 import { ServerCa } from './server-ca';
 import { Risk } from '../../../core/guarantees/risk';
-import { Failure, PodPlan } from '../../../core/plan';
+import { Failure, PodOptions } from '../../../core/plan';
 import { Platform } from '../../../core/platform/platform';
 import { SecretSync } from '../clients/secret-sync';
 
@@ -110,7 +110,7 @@ export interface ExistingClusterProps extends ExistingServerProps {
    * Labels, node selectors, tolerations and other additions to the pods of the construct's Jobs.
    * @default - the `pods` of the platform, with which these are merged
    */
-  readonly pods?: PodPlan;
+  readonly pods?: PodOptions;
   /**
    * Registry, with an optional path, that replaces the one of the default images: `registry.example.com/mirror`.
    * @default - the `imageRegistry` of the platform, otherwise the registry of each image

@@ -2,13 +2,13 @@ import { VolumePlan } from '../../../core/plan';
 import { StorageRequest } from '../engine';
 
 /** The volume `data` of a member, mounted at `path`. */
-export function dataVolume(path: string, { bytes, durable, retain, storageClass }: StorageRequest): VolumePlan {
+export function dataVolume(path: string, { bytes, persistent, retain, storageClass }: StorageRequest): VolumePlan {
   return {
     name: 'data',
     path,
     bytes,
-    durable,
-    ...(durable && { retain }),
+    persistent: persistent,
+    ...(persistent && { retain }),
     storageClass,
   };
 }

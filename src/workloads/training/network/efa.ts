@@ -97,7 +97,7 @@ export function efaFabric({ instanceType, interfaces, hugePages }: EfaOptions): 
       nodeSelector: { 'node.kubernetes.io/instance-type': instanceType },
       // https://docs.aws.amazon.com/eks/latest/userguide/device-management-efa.html: EFA connects only the nodes of one
       // zone
-      togetherBy: site.zoneLabel,
+      affinityTopologyKey: site.zoneLabel,
     };
   };
 }

@@ -1,4 +1,4 @@
-import { NodeFolderPlan, SitePlan } from '../../../core/plan';
+import { HostPathPlan, SitePlan } from '../../../core/plan';
 
 /** The job for which a network is configured. */
 export interface FabricRequest {
@@ -19,7 +19,7 @@ export interface Fabric {
   readonly environment?: Record<string, string>;
   readonly nodeSelector?: Record<string, string>;
   readonly annotations?: Record<string, string>;
-  readonly nodeFolders?: NodeFolderPlan[];
+  readonly hostPaths?: HostPathPlan[];
   /** The node label whose value must be the same for all pods. */
-  readonly togetherBy?: string;
+  readonly affinityTopologyKey?: string;
 }

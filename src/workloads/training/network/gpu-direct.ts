@@ -97,14 +97,14 @@ export function gpuDirectFabric({
         'networking.gke.io/default-interface': 'eth0',
         'networking.gke.io/interfaces': JSON.stringify(interfaces),
       },
-      nodeFolders: [
+      hostPaths: [
         { name: 'nvidia', source: '/home/kubernetes/bin/nvidia', path: DRIVER_PATH },
         { name: 'gib', source: '/home/kubernetes/bin/gib', path: PLUGIN_PATH },
       ],
       environment: { LD_LIBRARY_PATH: `${DRIVER_PATH}/lib64`, ...(needsNccl && ncclVariables) },
       nodeSelector: { 'cloud.google.com/gke-accelerator': model, 'node.kubernetes.io/instance-type': machineType },
       // a network for RDMA belongs to one zone
-      togetherBy: site.zoneLabel,
+      affinityTopologyKey: site.zoneLabel,
     };
   };
 }

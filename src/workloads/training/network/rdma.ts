@@ -72,7 +72,7 @@ export function rdmaFabric({
       // https://docs.nvidia.com/deeplearning/nccl/user-guide/docs/env.html
       environment: needsNccl ? { NCCL_NET: 'IB' } : undefined,
       annotations: networks.length > 0 ? { 'k8s.v1.cni.cncf.io/networks': networks.join(',') } : undefined,
-      togetherBy: fabricLabel ?? (platform === 'aks' ? AKS_POOL_LABEL : undefined),
+      affinityTopologyKey: fabricLabel ?? (platform === 'aks' ? AKS_POOL_LABEL : undefined),
     };
   };
 }

@@ -43,7 +43,7 @@ export function withNetwork(path: string, site: SitePlan, component: ComponentPl
   const overriddenNames = [...variableNames(pod), ...secretVariables.map(({ name }) => name)];
   return {
     ...component,
-    resources: { ...resources, devices: { ...resources.devices, ...fabric.resources } },
+    resources: { ...resources, extendedResources: { ...resources.extendedResources, ...fabric.resources } },
     environment: {
       ...component.environment,
       ...Object.fromEntries(
@@ -55,8 +55,9 @@ export function withNetwork(path: string, site: SitePlan, component: ComponentPl
       annotations: { ...fabric.annotations, ...pod?.annotations },
       nodeSelector: { ...pod?.nodeSelector, ...fabric.nodeSelector },
     },
-    ...withoutUndefined({ nodeFolders: fabric.nodeFolders }),
-    ...(fabric.togetherBy !== undefined && countWorkers(component) > 1 && { togetherBy: fabric.togetherBy }),
+    ...withoutUndefined({ hostPaths: fabric.hostPaths }),
+    ...(fabric.affinityTopologyKey !== undefined &&
+      countWorkers(component) > 1 && { affinityTopologyKey: fabric.affinityTopologyKey }),
   };
 }
 

@@ -2,7 +2,7 @@ import { BestScore, Sweep } from './sweep';
 import { refuse } from '../../../core/guarantees/message';
 import { refuseUnlessAccepted } from '../../../core/guarantees/named-violations';
 import { Rule } from '../../../core/guarantees/rule';
-import { ComponentPlan, DoneWhen, RankingPlan } from '../../../core/plan';
+import { ComponentPlan, SuccessPolicy, RankingPlan } from '../../../core/plan';
 import { TrainingRequest } from '../framework';
 import { WRITTEN_FOLDER_VARIABLES } from '../stored-results';
 
@@ -83,7 +83,7 @@ export function withSweep(
       TRIAL_INDEX: '{index}',
       ...Object.fromEntries(variables.filter(isPerTrial).map(([name, folder]) => [name, `${folder}/trial-{index}`])),
     },
-    finish: { ...component.finish, doneWhen: DoneWhen.ALL },
+    job: { ...component.job, successPolicy: SuccessPolicy.ALL },
     sweep: {
       trials: trials.map((trial) => ({
         environment: Object.fromEntries(names.map((name) => [trialVariableName(name), trial[name]])),

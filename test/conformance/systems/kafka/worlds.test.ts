@@ -3,7 +3,7 @@ import {
   oneAfterTheOther,
   softPlacement,
   withoutBudget,
-  withoutGate,
+  withoutReadinessProbe,
 } from '../../../../conformance/systems/kafka/broken';
 import { declare } from '../../../../conformance/systems/kafka/declaration';
 import {
@@ -25,7 +25,7 @@ test.each(Object.entries({ THREE, SIX, THIRTY, SINGLE, UNCLEAN, GROWING, AGED, R
   },
 );
 
-test.each(Object.entries({ oneAfterTheOther, softPlacement, withoutBudget, withoutGate }))(
+test.each(Object.entries({ oneAfterTheOther, softPlacement, withoutBudget, withoutReadinessProbe }))(
   '%s changes a copy of the manifests, and not the manifests themselves',
   (_, broken) => {
     const whole = declare(THREE),

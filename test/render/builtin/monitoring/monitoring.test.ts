@@ -1,6 +1,6 @@
 import { App, Chart, JsonPatch } from 'cdk8s';
 import { parse } from 'yaml';
-import { MonitoringPlan, PanelKind, PanelPlan, ScrapeWay, WorkloadPlan } from '../../../../src/core/plan';
+import { MonitoringPlan, PanelKind, PanelPlan, ScrapeDiscovery, WorkloadPlan } from '../../../../src/core/plan';
 import { BuiltinWorkload } from '../../../../src/render/builtin/builtin-workload';
 import { cassandra, kafka } from '../../../fixtures/plans';
 import { structuralFindings } from '../structure';
@@ -44,13 +44,13 @@ describe('with a PodMonitor', () => {
   });
 
   test('without an interval, the default of Prometheus applies', () => {
-    const plan = watched({ scrape: { way: ScrapeWay.POD_MONITOR } });
+    const plan = watched({ scrape: { discovery: ScrapeDiscovery.POD_MONITOR } });
     expect(render(plan).find('PodMonitor', 'profiles').spec.podMetricsEndpoints).toEqual([{ port: 'metrics' }]);
   });
 
   test('labels of the user can not replace those of the library', () => {
     const plan = watched({
-      scrape: { way: ScrapeWay.POD_MONITOR, labels: { 'team': 'a', 'app.kubernetes.io/name': 'x' } },
+      scrape: { discovery: ScrapeDiscovery.POD_MONITOR, labels: { 'team': 'a', 'app.kubernetes.io/name': 'x' } },
     });
     for (const kind of ['PodMonitor', 'PrometheusRule']) {
       expect(render(plan).find(kind, 'profiles').metadata.labels).toMatchObject({
@@ -68,7 +68,7 @@ describe('with a PodMonitor', () => {
 });
 
 describe('with annotations', () => {
-  const plan = watched({ scrape: { way: ScrapeWay.ANNOTATIONS } });
+  const plan = watched({ scrape: { discovery: ScrapeDiscovery.ANNOTATIONS } });
 
   test('the pods contain the address of their metrics, and no object needs the Prometheus operator', () => {
     const { objects, find } = render(plan);
@@ -184,7 +184,7 @@ describe('a patch', () => {
   test('of alerts or of the dashboard is no conflict', () => {
     expect(conflicts('PrometheusRule', 'profiles', JsonPatch.replace('/spec/groups/0/rules/0/for', '5m'))).toEqual([]);
     expect(conflicts('ConfigMap', 'profiles-dashboard', JsonPatch.replace('/data', { 'a.json': '{}' }))).toEqual([]);
-    const file = watched({ scrape: { way: ScrapeWay.ANNOTATIONS } });
+    const file = watched({ scrape: { discovery: ScrapeDiscovery.ANNOTATIONS } });
     expect(conflicts('ConfigMap', 'profiles-alerts', JsonPatch.replace('/data', { 'a.yaml': '' }), file)).toEqual([]);
   });
 

@@ -1,14 +1,14 @@
 import { App, Chart } from 'cdk8s';
 import {
   Audience,
-  ComponentLife,
+  ComponentKind,
   EndpointPlan,
   EndpointRole,
-  ExposedBy,
+  ExposureType,
   ExposurePlan,
-  RoleTold,
+  MemberSelection,
   SitePlan,
-  UpdateOrder,
+  UpdateStrategy,
   WorkloadPlan,
 } from '../../../../src/core/plan';
 import { Platform } from '../../../../src/core/platform';
@@ -22,7 +22,7 @@ const BROKERS = {
   'app.kubernetes.io/component': 'broker',
 };
 const balanced = (change: Partial<ExposurePlan> = {}): ExposurePlan => ({
-  by: ExposedBy.LOAD_BALANCER,
+  type: ExposureType.LOAD_BALANCER,
   host: HOST,
   ...change,
 });
@@ -48,7 +48,7 @@ function exposed(
         name: 'outside',
         suffix: 'outside',
         role: EndpointRole.EACH,
-        told: RoleTold.ORDINAL,
+        selectedBy: MemberSelection.ORDINAL,
         exposure,
         ...endpoint,
       },
@@ -83,7 +83,7 @@ test('each member has a load balancer that reaches it on any node, ready or not'
 });
 
 test('each member has a node port, counted up from the first one, and every node forwards its connections', () => {
-  const all = services(exposed({ by: ExposedBy.NODE_PORT, host: 'log.example.com', nodePort: 30100 }, {}, {}));
+  const all = services(exposed({ type: ExposureType.NODE_PORT, host: 'log.example.com', nodePort: 30100 }, {}, {}));
   expect(all.map(({ spec }) => [spec.type, spec.externalTrafficPolicy, spec.ports[0].nodePort])).toEqual([
     ['NodePort', 'Cluster', 30100],
     ['NodePort', 'Cluster', 30101],
@@ -93,7 +93,7 @@ test('each member has a node port, counted up from the first one, and every node
 
 test('a common address leads only to ready members', () => {
   const [service, ...others] = services(
-    exposed(balanced({ host: 'log.example.com' }), { role: EndpointRole.ANY, told: RoleTold.ALL }),
+    exposed(balanced({ host: 'log.example.com' }), { role: EndpointRole.ANY, selectedBy: MemberSelection.ALL }),
   );
   expect(others).toEqual([]);
   expect(service.metadata.name).toBe('events-outside');
@@ -104,7 +104,7 @@ test('a common address leads only to ready members', () => {
 test('an exposed endpoint and an internal one can not share a Service', () => {
   const plan = exposed(balanced({ host: 'log.example.com' }), {
     role: EndpointRole.ANY,
-    told: RoleTold.ALL,
+    selectedBy: MemberSelection.ALL,
     suffix: undefined,
   });
   expect(() => services(plan)).toThrow('name of a Service: got "events" twice');
@@ -180,17 +180,17 @@ test.each([
       const plan = exposed(balanced());
       const alike = {
         ...plan.components[1],
-        life: ComponentLife.STATELESS,
+        kind: ComponentKind.DEPLOYMENT,
         volumes: [],
-        update: { order: UpdateOrder.SURGE },
+        update: { strategy: UpdateStrategy.SURGE },
       };
       return { ...plan, components: [plan.components[0], alike] };
     })(),
-    'role of endpoint outside: got each of a stateless component selected by ordinal',
+    'role of endpoint outside: got each of a Deployment component selected by ordinal',
   ],
   [
     'an address for each member that is not selected by its ordinal',
-    exposed(balanced(), { told: RoleTold.ALL }),
+    exposed(balanced(), { selectedBy: MemberSelection.ALL }),
     'role of endpoint outside: got each selected by all, exposed',
   ],
   [

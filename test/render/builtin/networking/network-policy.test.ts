@@ -31,7 +31,7 @@ test('a component without ports has no policy', () => {
   const rendered = workload({
     ...plan,
     components: [plan.components[0], mute],
-    budgets: [],
+    pdbs: [],
     endpoints: [],
     groups: [],
   });
@@ -44,7 +44,7 @@ test('a peer that is no component is refused', () => {
   const plan = kafka();
   const components = plan.components.map((component) => ({
     ...component,
-    ports: [{ name: 'x', number: 1, audience: Audience.PEERS, peers: ['proxy'] }],
+    ports: [{ name: 'x', containerPort: 1, audience: Audience.PEERS, peers: ['proxy'] }],
   }));
   expect(() => workload({ ...plan, components, endpoints: [] })).toThrow(
     'chart: peers of port x of controller: got "proxy", expected one of controller, broker',

@@ -1,6 +1,6 @@
 import { App, Chart, JsonPatch } from 'cdk8s';
 import { PATCHED_ANNOTATION } from '../../../../src/core/manifests/write/planned-object';
-import { Domain, UpdateOrder, WorkloadPlan } from '../../../../src/core/plan';
+import { Domain, UpdateStrategy, WorkloadPlan } from '../../../../src/core/plan';
 import { BuiltinWorkload } from '../../../../src/render/builtin/builtin-workload';
 import { cache, cassandra, flink, kafka, training } from '../../../fixtures/plans';
 
@@ -27,16 +27,16 @@ describe('reading back a patched StatefulSet', () => {
   });
 
   test('the plan lacks a removed readiness probe', () => {
-    expect(broker(remove(`${MAIN}/readinessProbe`)).gate).toBeUndefined();
+    expect(broker(remove(`${MAIN}/readinessProbe`)).readinessProbe).toBeUndefined();
   });
 
   test('the plan lacks a readiness probe that only opens a port, because it does not check the other members', () => {
-    expect(broker(replace(`${MAIN}/readinessProbe`, { tcpSocket: { port: 9092 } })).gate).toBeUndefined();
+    expect(broker(replace(`${MAIN}/readinessProbe`, { tcpSocket: { port: 9092 } })).readinessProbe).toBeUndefined();
   });
 
   test('a readiness probe with another command is in the plan and is a conflict', () => {
-    const { gate, conflicts } = broker(replace(`${MAIN}/readinessProbe/exec/command`, ['true']));
-    expect(gate!.command).toEqual(['true']);
+    const { readinessProbe, conflicts } = broker(replace(`${MAIN}/readinessProbe/exec/command`, ['true']));
+    expect(readinessProbe!.command).toEqual(['true']);
     expect(conflicts).toEqual([
       {
         setting: 'StatefulSet events-broker: readinessProbe.exec.command',
@@ -48,20 +48,25 @@ describe('reading back a patched StatefulSet', () => {
   });
 
   describe('with a readiness probe over HTTP', () => {
-    const gate = { command: [], http: { port: 'cache', path: '/readyz' }, everySeconds: 10, timeoutSeconds: 1 };
+    const readinessProbe = {
+      command: [],
+      httpGet: { port: 'cache', path: '/readyz' },
+      periodSeconds: 10,
+      timeoutSeconds: 1,
+    };
     const asking = (): WorkloadPlan => ({
       ...cache(),
-      components: cache().components.map((component) => ({ ...component, gate })),
+      components: cache().components.map((component) => ({ ...component, readinessProbe })),
     });
     const read = (...patches: JsonPatch[]) => patched(asking(), 'StatefulSet', 'sessions-server', ...patches);
 
     test('the plan contains it', () => {
-      expect(read(replace('/spec/replicas', 9)).components[0].gate).toEqual(gate);
+      expect(read(replace('/spec/replicas', 9)).components[0].readinessProbe).toEqual(readinessProbe);
     });
 
     test('the plan lacks it if its path changes, which is a conflict', () => {
       const plan = read(replace(`${MAIN}/readinessProbe/httpGet/path`, '/'));
-      expect(plan.components[0].gate).toBeUndefined();
+      expect(plan.components[0].readinessProbe).toBeUndefined();
       expect(plan.conflicts.map(({ setting, expected }) => `${setting}: ${expected}`)).toEqual([
         'StatefulSet sessions-server: readinessProbe.httpGet: /readyz at port cache, which answers when the pod is a full member again',
       ]);
@@ -71,25 +76,27 @@ describe('reading back a patched StatefulSet', () => {
   test('the plan contains the times of the readiness probe', () => {
     expect(
       broker(replace(`${MAIN}/readinessProbe/timeoutSeconds`, 1), replace(`${MAIN}/readinessProbe/failureThreshold`, 9))
-        .gate,
-    ).toEqual({ ...was.gate, timeoutSeconds: 1, failures: 9 });
+        .readinessProbe,
+    ).toEqual({ ...was.readinessProbe, timeoutSeconds: 1, failureThreshold: 9 });
   });
 
   test('the plan lacks a removed liveness probe', () => {
-    expect(broker(remove(`${MAIN}/livenessProbe`)).alive).toBeUndefined();
+    expect(broker(remove(`${MAIN}/livenessProbe`)).livenessProbe).toBeUndefined();
   });
 
   test('the plan contains the grace period, which is 30 s by default', () => {
-    expect(broker(replace('/spec/template/spec/terminationGracePeriodSeconds', 30)).farewell).toEqual({
-      ...was.farewell,
-      graceSeconds: 30,
+    expect(broker(replace('/spec/template/spec/terminationGracePeriodSeconds', 30)).termination).toEqual({
+      ...was.termination,
+      gracePeriodSeconds: 30,
     });
-    expect(broker(remove('/spec/template/spec/terminationGracePeriodSeconds')).farewell!.graceSeconds).toBe(30);
+    expect(broker(remove('/spec/template/spec/terminationGracePeriodSeconds')).termination!.gracePeriodSeconds).toBe(
+      30,
+    );
   });
 
   test('the plan lacks a removed preStop hook, which is a conflict', () => {
-    const { farewell, conflicts } = broker(remove(`${MAIN}/lifecycle`));
-    expect(farewell).toEqual({ ...was.farewell, command: undefined, waitSeconds: 0 });
+    const { termination, conflicts } = broker(remove(`${MAIN}/lifecycle`));
+    expect(termination).toEqual({ ...was.termination, preStop: undefined, preStopSeconds: 0 });
     expect(conflicts.map(({ setting, got }) => [setting, got])).toEqual([
       ['StatefulSet events-broker: lifecycle.preStop.exec.command', 'nothing'],
     ]);
@@ -97,7 +104,7 @@ describe('reading back a patched StatefulSet', () => {
 
   test('the plan has no limit per node without anti-affinity', () => {
     expect(broker(remove('/spec/template/spec/affinity/podAntiAffinity')).placement).toEqual([
-      { over: Domain.ZONE, atMost: 2, hard: true },
+      { domain: Domain.ZONE, maxPods: 2, required: true },
     ]);
   });
 
@@ -105,20 +112,22 @@ describe('reading back a patched StatefulSet', () => {
     expect(
       broker(replace('/spec/template/spec/topologySpreadConstraints/0/whenUnsatisfiable', 'ScheduleAnyway')).placement,
     ).toEqual([
-      { over: Domain.HOST, atMost: 1, hard: true },
-      { over: Domain.ZONE, atMost: 2, hard: false },
+      { domain: Domain.HOST, maxPods: 1, required: true },
+      { domain: Domain.ZONE, maxPods: 2, required: false },
     ]);
   });
 
   test('a constraint with too few domains is no hard limit in the plan', () => {
-    expect(broker(replace('/spec/template/spec/topologySpreadConstraints/0/minDomains', 3)).placement![1].hard).toBe(
+    expect(
+      broker(replace('/spec/template/spec/topologySpreadConstraints/0/minDomains', 3)).placement![1].required,
+    ).toBe(false);
+    expect(broker(remove('/spec/template/spec/topologySpreadConstraints/0/minDomains')).placement![1].required).toBe(
       false,
     );
-    expect(broker(remove('/spec/template/spec/topologySpreadConstraints/0/minDomains')).placement![1].hard).toBe(false);
   });
 
   test('the plan contains another limit per zone', () => {
-    expect(broker(replace('/spec/template/spec/topologySpreadConstraints/0/maxSkew', 3)).placement![1].atMost).toBe(3);
+    expect(broker(replace('/spec/template/spec/topologySpreadConstraints/0/maxSkew', 3)).placement![1].maxPods).toBe(3);
   });
 
   test('a constraint that counts other pods is ignored', () => {
@@ -126,7 +135,7 @@ describe('reading back a patched StatefulSet', () => {
       broker(
         replace('/spec/template/spec/topologySpreadConstraints/0/labelSelector', { matchLabels: { app: 'other' } }),
       ).placement,
-    ).toEqual([{ over: Domain.HOST, atMost: 1, hard: true }]);
+    ).toEqual([{ domain: Domain.HOST, maxPods: 1, required: true }]);
   });
 
   test('an emptyDir instead of a claim is not persistent in the plan', () => {
@@ -134,7 +143,7 @@ describe('reading back a patched StatefulSet', () => {
       remove('/spec/volumeClaimTemplates'),
       add('/spec/template/spec/volumes/-', { name: 'data', emptyDir: { sizeLimit: '1Gi' } }),
     );
-    expect(volumes![0]).toEqual({ name: 'data', path: '/var/lib/kafka/data', durable: false, bytes: 1024 ** 3 });
+    expect(volumes![0]).toEqual({ name: 'data', path: '/var/lib/kafka/data', persistent: false, bytes: 1024 ** 3 });
   });
 
   test('the plan contains the retention of claims', () => {
@@ -174,11 +183,11 @@ describe('reading back a patched StatefulSet', () => {
   });
 
   test('the plan contains the update strategy OnDelete', () => {
-    expect(broker(replace('/spec/updateStrategy', { type: 'OnDelete' })).update.order).toBe(UpdateOrder.REPLACE);
+    expect(broker(replace('/spec/updateStrategy', { type: 'OnDelete' })).update.strategy).toBe(UpdateStrategy.REPLACE);
   });
 
   test('a removed minReadySeconds is 0 in the plan', () => {
-    expect(broker(remove('/spec/minReadySeconds')).update.settleSeconds).toBe(0);
+    expect(broker(remove('/spec/minReadySeconds')).update.minReadySeconds).toBe(0);
   });
 
   test.each([
@@ -248,7 +257,7 @@ describe('reading back a patched StatefulSet', () => {
   });
 
   test('a patch that breaks only a guarantee that was not given is no conflict', () => {
-    const plan = { ...kafka(), promise: { ...kafka().promise, servesDuringMaintenance: false } };
+    const plan = { ...kafka(), guarantees: { ...kafka().guarantees, servesDuringMaintenance: false } };
     expect(
       patched(plan, 'StatefulSet', 'events-broker', add('/spec/updateStrategy/rollingUpdate', { partition: 3 }))
         .conflicts,
@@ -257,7 +266,10 @@ describe('reading back a patched StatefulSet', () => {
 
   test('ordered starts are no conflict if members have no readiness probe', () => {
     const plan = cache();
-    const alone = { ...plan, components: plan.components.map((component) => ({ ...component, gate: undefined })) };
+    const alone = {
+      ...plan,
+      components: plan.components.map((component) => ({ ...component, readinessProbe: undefined })),
+    };
     expect(
       patched(alone, 'StatefulSet', 'sessions-server', replace('/spec/podManagementPolicy', 'OrderedReady')).conflicts,
     ).toEqual([]);
@@ -266,13 +278,13 @@ describe('reading back a patched StatefulSet', () => {
 
 describe('reading back another patched object', () => {
   test.each([
-    [{ type: 'Recreate' }, UpdateOrder.ALL_AT_ONCE],
-    [{ type: 'RollingUpdate', rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } }, UpdateOrder.SERIAL],
-    [{ type: 'RollingUpdate', rollingUpdate: { maxSurge: 1, maxUnavailable: '0%' } }, UpdateOrder.SURGE],
-    [{ type: 'RollingUpdate' }, UpdateOrder.ALL_AT_ONCE],
+    [{ type: 'Recreate' }, UpdateStrategy.RECREATE],
+    [{ type: 'RollingUpdate', rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } }, UpdateStrategy.ROLLING_UPDATE],
+    [{ type: 'RollingUpdate', rollingUpdate: { maxSurge: 1, maxUnavailable: '0%' } }, UpdateStrategy.SURGE],
+    [{ type: 'RollingUpdate' }, UpdateStrategy.RECREATE],
   ])('a Deployment with the strategy %j has the update order %s', (strategy, order) => {
     expect(
-      patched(flink(), 'Deployment', 'fraud-worker', replace('/spec/strategy', strategy)).components[1].update.order,
+      patched(flink(), 'Deployment', 'fraud-worker', replace('/spec/strategy', strategy)).components[1].update.strategy,
     ).toBe(order);
   });
 
@@ -317,7 +329,7 @@ describe('reading back another patched object', () => {
 
 describe('reading back a patched budget', () => {
   const spec = (patch: JsonPatch[], name = 'events-broker') =>
-    patched(kafka(), 'PodDisruptionBudget', name, ...patch).budgets;
+    patched(kafka(), 'PodDisruptionBudget', name, ...patch).pdbs;
   const controllers = { components: ['controller'], maxUnavailable: 1 };
 
   test.each([
@@ -329,19 +341,19 @@ describe('reading back a patched budget', () => {
       2,
     ],
     ['minAvailable 100% allows no eviction', [remove('/spec/maxUnavailable'), add('/spec/minAvailable', '100%')], 0],
-    ['a budget without a limit allows no eviction', [remove('/spec/maxUnavailable')], 0],
+    ['a PDB without a limit allows no eviction', [remove('/spec/maxUnavailable')], 0],
   ])('%s', (_, patch, maxUnavailable) => {
     expect(spec(patch)).toEqual([controllers, { components: ['broker'], maxUnavailable }]);
   });
 
-  test('a budget that selects no pods is a conflict', () => {
+  test('a PDB that selects no pods is a conflict', () => {
     const plan = patched(
       kafka(),
       'PodDisruptionBudget',
       'events-broker',
       replace('/spec/selector', { matchLabels: { app: 'gone' } }),
     );
-    expect(plan.budgets).toEqual([controllers]);
+    expect(plan.pdbs).toEqual([controllers]);
     expect(plan.conflicts).toEqual([
       expect.objectContaining({
         setting: 'PodDisruptionBudget events-broker: spec.selector',
@@ -350,7 +362,7 @@ describe('reading back a patched budget', () => {
     ]);
   });
 
-  test('a budget that selects the pods of two components contains both', () => {
+  test('a PDB that selects the pods of two components contains both', () => {
     expect(spec([remove('/spec/selector/matchLabels/app.kubernetes.io~1component')])).toEqual([
       controllers,
       { components: ['controller', 'broker'], maxUnavailable: 1 },

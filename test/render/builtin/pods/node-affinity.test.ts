@@ -1,4 +1,4 @@
-import { Failure, NodeRequirementPlan } from '../../../../src';
+import { Failure, NodeSelectorRequirement } from '../../../../src';
 import { compareManifests } from '../../../../src/cli/check/compare';
 import { withNodeSelector } from '../../../../src/render/builtin/pods/node-affinity';
 import { chartOn, Kind, KINDS, manifestsOf, training } from '../../../core/platform/stack';
@@ -8,7 +8,7 @@ const ZONE = 'topology.kubernetes.io/zone';
 const CAPACITY = 'eks.amazonaws.com/capacityType';
 const POOLS = { key: 'pool', operator: 'In', values: ['data', 'spare'] };
 
-const manifests = (kind: Kind, ...nodeAffinity: NodeRequirementPlan[]) =>
+const manifests = (kind: Kind, ...nodeAffinity: NodeSelectorRequirement[]) =>
   manifestsOf(kind, {}, { pods: { nodeAffinity } });
 
 /** Returns the expressions of each node selector term, at any depth. */

@@ -1,12 +1,12 @@
 import { App, Chart } from 'cdk8s';
-import { PermissionPlan, TaskWhen, WorkloadPlan } from '../../../../src/core/plan';
+import { PolicyRule, TaskKind, WorkloadPlan } from '../../../../src/core/plan';
 import { BuiltinWorkload } from '../../../../src/render/builtin/builtin-workload';
 import { cache } from '../../../fixtures/plans';
 
-const lease: PermissionPlan = { apiGroup: 'coordination.k8s.io', resource: 'leases', verbs: ['create'] };
-const secrets: PermissionPlan = { apiGroup: '', resource: 'secrets', verbs: ['get'] };
+const lease: PolicyRule = { apiGroup: 'coordination.k8s.io', resource: 'leases', verbs: ['create'] };
+const secrets: PolicyRule = { apiGroup: '', resource: 'secrets', verbs: ['get'] };
 
-function rights(permissions: PermissionPlan[]): string[] {
+function rights(permissions: PolicyRule[]): string[] {
   const plan: WorkloadPlan = {
     ...cache(),
     components: cache().components.map((component) => ({ ...component, permissions })),
@@ -66,10 +66,10 @@ test('a task with permissions outside of its namespace is refused', () => {
   expect(() =>
     workload.addTask('copy', () => ({
       name: 'copy',
-      when: TaskWhen.ONCE,
+      kind: TaskKind.JOB,
       image: 'a',
       command: [],
-      user: 1,
+      runAsUser: 1,
       memoryBytes: 1,
       files: [],
       permissions: [{ ...secrets, clusterWide: true }],

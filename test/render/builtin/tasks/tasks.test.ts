@@ -1,5 +1,5 @@
 import { App, Chart, JsonPatch } from 'cdk8s';
-import { TaskPlan, TaskWhen } from '../../../../src/core/plan';
+import { TaskPlan, TaskKind } from '../../../../src/core/plan';
 import { BuiltinWorkload } from '../../../../src/render/builtin/builtin-workload';
 import { kafka } from '../../../fixtures/plans';
 import { structuralFindings } from '../structure';
@@ -14,10 +14,10 @@ function setup() {
 function task(change: Partial<TaskPlan> = {}): TaskPlan {
   return {
     name: 'users',
-    when: TaskWhen.ONCE,
+    kind: TaskKind.JOB,
     image: 'apache/kafka:4.3.1',
     command: ['bash', '/etc/task/files/users.sh'],
-    user: 1000,
+    runAsUser: 1000,
     memoryBytes: 256 * 1024 * 1024,
     files: [{ name: 'users.sh', content: 'true\n' }],
     ...change,
@@ -38,10 +38,10 @@ test('the name of a Job changes with everything that it does', () => {
     { command: ['true'] },
     { environment: { A: '1' } },
     { memoryBytes: 1024 ** 3 },
-    { attempts: 1 },
+    { backoffLimit: 1 },
     { files: [{ name: 'users.sh', content: 'false\n' }] },
     { fatalExitCodes: [2] },
-    { user: 1001 },
+    { runAsUser: 1001 },
     { pod: { priorityClass: 'high' } },
     { secrets: [{ name: 'tls', secretName: 'x', path: '/tls' }] },
   ].map(jobName);
@@ -122,7 +122,7 @@ test('a task with permissions has a separate Role and a token, and trusts only t
 
 test('a scheduled task keeps its name, and the name of its ConfigMap depends on the content', () => {
   const { chart, workload } = setup();
-  const job = workload.addTask('users', () => task({ when: TaskWhen.SCHEDULE, schedule: '@hourly' }));
+  const job = workload.addTask('users', () => task({ kind: TaskKind.CRON_JOB, schedule: '@hourly' }));
   const objects = chart.toJson();
   expect(job.name).toBe('events-users');
   expect(objects.find(({ kind }: any) => kind === 'CronJob').spec).toMatchObject({
@@ -159,7 +159,7 @@ test('the network policy admits a task to the ports that it uses', () => {
 
 describe('a task is refused with', () => {
   test.each<[string, Partial<TaskPlan>, string]>([
-    ['the user root', { user: 0 }, 'user of task users: got 0, expected a number of 1 or more'],
+    ['the user root', { runAsUser: 0 }, 'user of task users: got 0, expected a number of 1 or more'],
     ['no command', { command: [] }, 'command of task users: got none'],
     [
       '0 as a fatal exit code',
@@ -215,11 +215,11 @@ describe('a task is refused with', () => {
 
   test('another schedule at synthesis', () => {
     const { chart, workload } = setup();
-    let when = TaskWhen.ONCE;
-    workload.addTask('users', () => task({ when }));
-    when = TaskWhen.SCHEDULE;
+    let kind = TaskKind.JOB;
+    workload.addTask('users', () => task({ kind }));
+    kind = TaskKind.CRON_JOB;
     expect(() => chart.toJson()).toThrow(
-      'task users: got users: schedule, without RBAC permissions, with files, expected users: once, without RBAC permissions, with files',
+      'task users: got users: CronJob, without RBAC permissions, with files, expected users: Job, without RBAC permissions, with files',
     );
   });
 });
@@ -273,6 +273,6 @@ test('a task can not change at synthesis whether it is exclusive', () => {
   workload.addTask('moves', () => task({ name: 'moves', exclusive }));
   exclusive = false;
   expect(() => chart.toJson()).toThrow(
-    'task moves: got moves: once, without RBAC permissions, with files, expected moves: once, exclusive, without RBAC permissions, with files',
+    'task moves: got moves: Job, without RBAC permissions, with files, expected moves: Job, exclusive, without RBAC permissions, with files',
   );
 });

@@ -21,8 +21,8 @@ const EVENTS: MonitoredCluster = {
   namespaceName: 'orders',
   claimPrefix: 'data-events-',
   components: [
-    { component: 'controller', replicas: 3, durable: true },
-    { component: 'broker', replicas: 6, durable: true },
+    { component: 'controller', replicas: 3, persistent: true },
+    { component: 'broker', replicas: 6, persistent: true },
   ],
 };
 const all = alerts(EVENTS);
@@ -105,7 +105,7 @@ test('operations refer to existing alerts, and each alert belongs to an operatio
 });
 
 test('alerts that must not fire during maintenance have a delay that is longer than the longest grace period', () => {
-  const longest = Math.max(...cluster().plan.components.map(({ farewell }) => farewell!.graceSeconds));
+  const longest = Math.max(...cluster().plan.components.map(({ termination }) => termination!.gracePeriodSeconds));
   for (const name of ['KafkaUnderReplicated', 'KafkaBrokersFenced', 'KafkaMembersSilent']) {
     expect([name, all.find((alert) => alert.name === name)!.forSeconds > longest]).toEqual([name, true]);
   }
@@ -129,11 +129,11 @@ test('alerts on free disk space select only the claims of components with persis
       .filter(({ expression }) => expression.includes('kubelet_'))
       .map(({ expression }) => /"data-[^"]*"/.exec(expression)![0]);
   const [controllers, brokers] = EVENTS.components;
-  expect(claims([controllers, { ...brokers, durable: false }])).toEqual([
+  expect(claims([controllers, { ...brokers, persistent: false }])).toEqual([
     '"data-events-(controller)-[0-9]+"',
     '"data-events-(controller)-[0-9]+"',
   ]);
-  expect(claims([{ ...brokers, durable: false }])).toEqual([]);
+  expect(claims([{ ...brokers, persistent: false }])).toEqual([]);
 });
 
 test('the address of the runbooks can be replaced', () => {

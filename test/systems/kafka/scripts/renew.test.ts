@@ -10,7 +10,7 @@ const NOON = 1_795_392_000; // a multiple of six hours, the period of the checks
  * Prepares the start of a broker. `turns`: a command for each wait of renew.sh; the server ends after the last one, or
  * when it gets SIGTERM.
  */
-function life(ordinal: number, turns: string[], more: Record<string, string> = {}) {
+function kind(ordinal: number, turns: string[], more: Record<string, string> = {}) {
   member = new Member('broker', ordinal, {
     CLUSTER_ID: 'x',
     ADVERTISED: 'INTERNAL:9091',
@@ -52,7 +52,7 @@ const questions = () => member.calls().filter((call) => call.startsWith('kafka-t
 test.each(['tls.key', 'tls.crt'])(
   'a member whose certificate expires soon restarts at the next check if %s has changed',
   (store) => {
-    const start = life(0, ['true', `echo renewed >'@/${store}'`]);
+    const start = kind(0, ['true', `echo renewed >'@/${store}'`]);
     member.command('kafka/bin/kafka-topics.sh');
     const { code, out } = start();
     expect(code).toBe(143);
@@ -62,7 +62,7 @@ test.each(['tls.key', 'tls.crt'])(
 );
 
 test('a new certificate causes no restart while the one in use is valid for long enough', () => {
-  const start = life(0, ["echo renewed >'@/tls.crt'", 'true']);
+  const start = kind(0, ["echo renewed >'@/tls.crt'", 'true']);
   member.command('kafka/bin/kafka-topics.sh');
   member.command('bin/openssl', { code: 0 });
   start();
@@ -72,7 +72,7 @@ test('a new certificate causes no restart while the one in use is valid for long
 });
 
 test('without openssl, any new certificate causes a restart, because the expiry date is unknown', () => {
-  const start = life(0, ["echo renewed >'@/tls.crt'"]);
+  const start = kind(0, ["echo renewed >'@/tls.crt'"]);
   member.command('kafka/bin/kafka-topics.sh');
   member.command('bin/openssl', { code: 127 });
   start();
@@ -80,7 +80,7 @@ test('without openssl, any new certificate causes a restart, because the expiry 
 });
 
 test('without a new certificate, a member does not restart, although its certificate expires soon', () => {
-  const start = life(0, ['true', 'true', "touch '@/tls.crt'"]);
+  const start = kind(0, ['true', 'true', "touch '@/tls.crt'"]);
   member.command('kafka/bin/kafka-topics.sh');
   expect(start().code).toBe(0);
   expect(restarted()).toBe(false);
@@ -88,7 +88,7 @@ test('without a new certificate, a member does not restart, although its certifi
 });
 
 test("a member that can't stop safely waits for the next check", () => {
-  const start = life(0, ["echo renewed >'@/tls.crt'", 'true', "touch '@/back'"]);
+  const start = kind(0, ["echo renewed >'@/tls.crt'", 'true', "touch '@/back'"]);
   const views = ['under-replicated', 'at-min-isr'].map((view) => {
     member.write(view, recorded(`4.3.1-${view}-broker-2-dead`));
     return `*${view}*) cat '${member.path(view)}' ;;`;
@@ -104,7 +104,7 @@ test("a member that can't stop safely waits for the next check", () => {
 });
 
 test('a member does not restart if the state of the cluster is unknown', () => {
-  const start = life(0, ["echo renewed >'@/tls.crt'"]);
+  const start = kind(0, ["echo renewed >'@/tls.crt'"]);
   member.command('kafka/bin/kafka-topics.sh', { code: 1, err: 'no' });
   start();
   expect(questions()).not.toEqual([]);
@@ -112,7 +112,7 @@ test('a member does not restart if the state of the cluster is unknown', () => {
 });
 
 test('a missing file does not count as a new certificate', () => {
-  const start = life(0, ["rm '@/tls.crt'"]);
+  const start = kind(0, ["rm '@/tls.crt'"]);
   member.command('kafka/bin/kafka-topics.sh');
   start();
   expect(restarted()).toBe(false);
@@ -127,13 +127,13 @@ test.each([
   [25, 900],
   [359, 21480],
 ])('broker %i checks after %i s, at a different time than the others', (ordinal, seconds) => {
-  const start = life(ordinal, []);
+  const start = kind(ordinal, []);
   start();
   expect(member.calls().filter((call) => call.startsWith('sleep'))).toEqual([`sleep ${seconds}`]);
 });
 
 test('without TLS, there are no checks', () => {
-  const start = life(0, [], { TLS: 'false' });
+  const start = kind(0, [], { TLS: 'false' });
   member.write('over', '');
   start();
   expect(member.calls().some((call) => call.startsWith('sleep'))).toBe(false);

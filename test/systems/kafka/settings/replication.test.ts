@@ -1,11 +1,15 @@
-import { Failure, PromisePlan } from '../../../../src';
+import { Failure, GuaranteeFacts } from '../../../../src';
 import {
   declaredReplication,
   derivedReplication,
   replicationConflicts,
 } from '../../../../src/systems/kafka/settings/replication';
 
-const promise: PromisePlan = { survives: Failure.NODE, keepsAcknowledgedWrites: true, servesDuringMaintenance: true };
+const guarantees: GuaranteeFacts = {
+  survives: Failure.NODE,
+  keepsAcknowledgedWrites: true,
+  servesDuringMaintenance: true,
+};
 
 test.each([
   [1, { factor: 1, minInSync: 1, uncleanElection: false }],
@@ -17,7 +21,7 @@ test.each([
 });
 
 describe('explicit settings', () => {
-  const of = (config: Record<string, string>, promised = promise) =>
+  const of = (config: Record<string, string>, promised = guarantees) =>
     replicationConflicts(derivedReplication(3), promised, 3, config).map(
       (c) => `${c.setting} = ${c.got}: ${c.expected} (${c.guarantee})`,
     );
@@ -48,7 +52,7 @@ describe('explicit settings', () => {
     expect(of({ 'unclean.leader.election.enable': 'true' })).toEqual([
       "config['unclean.leader.election.enable'] = true: 'false' (keepsAcknowledgedWrites)",
     ]);
-    expect(of({ 'unclean.leader.election.enable': 'true' }, { ...promise, keepsAcknowledgedWrites: false })).toEqual(
+    expect(of({ 'unclean.leader.election.enable': 'true' }, { ...guarantees, keepsAcknowledgedWrites: false })).toEqual(
       [],
     );
   });

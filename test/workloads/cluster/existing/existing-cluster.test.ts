@@ -10,7 +10,7 @@ import {
   ServerCa,
   SparkApplication,
   SparkVersion,
-  TaskWhen,
+  TaskKind,
   UrlDialect,
   ValkeyCluster,
 } from '../../../../src';
@@ -266,10 +266,10 @@ describe('egress rules', () => {
     cache.addTask('setup', () => ({
       ...cache.server.accessOfTask('server', '/etc/server', cache.server.login),
       name: 'setup',
-      when: TaskWhen.ONCE,
+      kind: TaskKind.JOB,
       image: 'registry.example.com/setup:1',
       command: ['true'],
-      user: 1000,
+      runAsUser: 1000,
       memoryBytes: 64 * 1024 * 1024,
       files: [],
     }));

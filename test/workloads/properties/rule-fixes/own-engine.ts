@@ -8,7 +8,7 @@ interface Overrides {
   readonly endpoint?: any;
   /** The limits of pods, by domain. */
   readonly placement?: Partial<Record<Domain, object | null>>;
-  readonly budgets?: WorkloadPlan['budgets'];
+  readonly pdbs?: WorkloadPlan['pdbs'];
   /** A second component in the group, with one pod. */
   readonly hasSpare?: boolean;
   /** A second group on the same pods. */
@@ -41,25 +41,25 @@ export class OwnEngine implements IDataEngine {
     );
     const second =
       secondGroup && override({ ...group, components: [separatesVoters ? 'data' : 'member'] }, secondGroup);
-    const budgets = overrides.budgets ?? [{ components: group.components, maxUnavailable: 1 }];
+    const pdbs = overrides.pdbs ?? [{ components: group.components, maxUnavailable: 1 }];
     return {
       ...plan,
       components,
       groups: [group, ...(second ? [second] : [])],
-      budgets: [...budgets, ...(separatesVoters ? [{ components: ['data'], maxUnavailable: 1 }] : [])],
+      pdbs: [...pdbs, ...(separatesVoters ? [{ components: ['data'], maxUnavailable: 1 }] : [])],
       endpoints: [override(plan.endpoints[0], overrides.endpoint)],
     };
   }
 
-  private placement({ promise, site }: PlanRequest, replicas: number) {
-    const overZones = promise.survives === Failure.ZONE && site.zones.length > 1;
+  private placement({ guarantees, site }: PlanRequest, replicas: number) {
+    const overZones = guarantees.survives === Failure.ZONE && site.zones.length > 1;
     const limits = override(
       {
-        [Domain.HOST]: { atMost: 1, hard: true },
-        [Domain.ZONE]: overZones ? { atMost: Math.ceil(replicas / site.zones.length), hard: true } : null,
+        [Domain.HOST]: { maxPods: 1, required: true },
+        [Domain.ZONE]: overZones ? { maxPods: Math.ceil(replicas / site.zones.length), required: true } : null,
       },
       this.overrides.placement,
     );
-    return Object.entries(limits).map(([over, limit]) => ({ over: over as Domain, ...limit! }));
+    return Object.entries(limits).map(([over, limit]) => ({ domain: over as Domain, ...limit! }));
   }
 }

@@ -19,7 +19,7 @@ const group = (fields: object) =>
 const seconds = (count: string | number) => `=Duration.seconds(${count})`;
 const IDEMPOTENT_LEDGER = ["=Sink.idempotent(Sink.external('ledger'))"];
 const DURABLE_VOLUME = {
-  'work.engine.member.volumes': [{ name: 'data', path: '/data', bytes: 2 ** 30, durable: true }],
+  'work.engine.member.volumes': [{ name: 'data', path: '/data', bytes: 2 ** 30, persistent: true }],
 };
 const TLS = (server: string) => ({ [`${server}.plaintext`]: undefined, [`${server}.ca`]: '=ServerCa.publicRoots()' });
 
@@ -257,7 +257,7 @@ const PATCHES: Reading[] = [
   ],
   [
     /^set maxUnavailable: (\d+)$/,
-    ([pods], { isOfPatch }) => ({ [isOfPatch ? 'patch.value' : 'work.engine.budgets.0.maxUnavailable']: Number(pods) }),
+    ([pods], { isOfPatch }) => ({ [isOfPatch ? 'patch.value' : 'work.engine.pdbs.0.maxUnavailable']: Number(pods) }),
   ],
   [
     /^set the grace period to (\d+) s$/,
@@ -265,11 +265,11 @@ const PATCHES: Reading[] = [
       situation.isOfPatch
         ? { 'patch.value': Number(grace) }
         : {
-            'work.engine.member.farewell': {
-              waitSeconds: 0,
+            'work.engine.member.termination': {
+              preStopSeconds: 0,
               stopSeconds: 30,
-              ...situation.program.work.engine.member?.farewell,
-              graceSeconds: Number(grace),
+              ...situation.program.work.engine.member?.termination,
+              gracePeriodSeconds: Number(grace),
             },
           },
   ],
@@ -299,31 +299,33 @@ const PLANS: Reading[] = [
   ],
   [
     /^start them with a queue or a gang scheduler, and name it in startedTogetherBy$/,
-    () => group({ startedTogetherBy: 'kueue' }),
+    () => group({ gangScheduler: 'kueue' }),
   ],
   [
-    /^place member with \{ over: Domain\.(\w+), atMost: (\d+), hard: true \}$/,
-    ([domain, pods]) => ({ [`work.engine.placement.${domain.toLowerCase()}`]: { atMost: Number(pods), hard: true } }),
+    /^place member with \{ domain: Domain\.(\w+), maxPods: (\d+), required: true \}$/,
+    ([domain, pods]) => ({
+      [`work.engine.placement.${domain.toLowerCase()}`]: { maxPods: Number(pods), required: true },
+    }),
   ],
   [/^add a component for quorum$/, () => ({ 'work.engine.separatesVoters': true })],
   [
     /^merge member and spare into one component$/,
-    () => ({ 'work.engine.hasSpare': undefined, 'work.engine.budgets': undefined }),
+    () => ({ 'work.engine.hasSpare': undefined, 'work.engine.pdbs': undefined }),
   ],
-  [/^add a PDB for member with maxUnavailable: 1$/, () => ({ 'work.engine.budgets': undefined })],
+  [/^add a PDB for member with maxUnavailable: 1$/, () => ({ 'work.engine.pdbs': undefined })],
   [
     /^count member and spare in one PDB with maxUnavailable: (\d+)$/,
-    ([pods]) => ({ 'work.engine.budgets': [{ components: ['member', 'spare'], maxUnavailable: Number(pods) }] }),
+    ([pods]) => ({ 'work.engine.pdbs': [{ components: ['member', 'spare'], maxUnavailable: Number(pods) }] }),
   ],
   [
-    /^add (?:one|both) \((gate|farewell) in the plan of member\)$/,
+    /^add (?:one|both) \((readinessProbe|termination) in the plan of member\)$/,
     ([field]) => ({ [`work.engine.member.${field}`]: undefined }),
   ],
-  [/^set (UpdateOrder\.\w+)$/, ([order]) => ({ 'work.engine.member.update.order': `=${order}` })],
+  [/^set (UpdateStrategy\.\w+)$/, ([order]) => ({ 'work.engine.member.update.order': `=${order}` })],
   [/^remove interruptible from member$/, () => ({ 'work.engine.member.interruptible': undefined })],
   [
-    /^use ComponentLife\.MEMBER and a durable volume for member$/,
-    () => ({ 'work.engine.member.life': '=ComponentLife.MEMBER', ...DURABLE_VOLUME }),
+    /^use ComponentKind\.MEMBER and a durable volume for member$/,
+    () => ({ 'work.engine.member.kind': '=ComponentKind.STATEFUL_SET', ...DURABLE_VOLUME }),
   ],
   [/^(?:add a durable volume to member|retain the volume 'data')$/, () => DURABLE_VOLUME],
   [/^enable TLS$/, () => ({ 'work.engine.endpoint.encrypted': true })],

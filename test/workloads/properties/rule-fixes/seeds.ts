@@ -217,21 +217,21 @@ const WORK = {
   lossOfOne: '=LossEffect.START_OVER',
   servesWith: 1,
 };
-const STATELESS = { life: '=ComponentLife.STATELESS', volumes: [] };
+const STATELESS = { kind: '=ComponentKind.DEPLOYMENT', volumes: [] };
 const PAUSES = { 'work.guarantees.servesDuringMaintenance': false };
 const engine = (...overrides: object[]) =>
   each('work.engine', ...overrides.map((one) => ({ $: 'new OwnEngine', ...one })));
-const budget = (maxUnavailable: number, component = 'member') => ({ components: [component], maxUnavailable });
+const pdb = (maxUnavailable: number, component = 'member') => ({ components: [component], maxUnavailable });
 const ENGINE_MISTAKES: Changes[] = [
   ...engine(
     ...[1, 2, 4].map((replicas) => ({ member: { replicas } })),
-    { member: { gate: null } },
-    { member: { farewell: null } },
-    { member: { farewell: { waitSeconds: 30, stopSeconds: 30, graceSeconds: 40 } } },
-    { member: { farewell: { waitSeconds: 30, stopSeconds: 30, graceSeconds: 4000 } } },
-    { member: { ...STATELESS, update: { order: '=UpdateOrder.ALL_AT_ONCE' } }, group: { holdsState: false } },
+    { member: { readinessProbe: null } },
+    { member: { termination: null } },
+    { member: { termination: { preStopSeconds: 30, stopSeconds: 30, gracePeriodSeconds: 40 } } },
+    { member: { termination: { preStopSeconds: 30, stopSeconds: 30, gracePeriodSeconds: 4000 } } },
+    { member: { ...STATELESS, update: { strategy: '=UpdateStrategy.RECREATE' } }, group: { holdsState: false } },
     { member: { volumes: [] } },
-    { member: { volumes: [{ name: 'data', path: '/data', bytes: 2 ** 30, durable: true, retain: false }] } },
+    { member: { volumes: [{ name: 'data', path: '/data', bytes: 2 ** 30, persistent: true, retain: false }] } },
     { member: STATELESS },
     { member: { resources: { memoryBytes: 2 ** 30, heapBytes: 2 ** 30 } } },
     { member: { interruptible: true } },
@@ -247,8 +247,8 @@ const ENGINE_MISTAKES: Changes[] = [
     { group: { copies: 2, servesWith: 2 } },
     { secondGroup: { ...COPIES, name: 'data' } },
     { hasSpare: true },
-    { member: { replicas: 3 }, hasSpare: true, budgets: [budget(1), budget(1, 'spare')] },
-    ...[[], [budget(2)]].map((budgets) => ({ budgets })),
+    { member: { replicas: 3 }, hasSpare: true, pdbs: [pdb(1), pdb(1, 'spare')] },
+    ...[[], [pdb(2)]].map((pdbs) => ({ pdbs })),
     { endpoint: { encrypted: false } },
     { endpoint: { credentials: '=Credentials.NONE' } },
     { endpoint: { passwordOnly: true } },
@@ -258,8 +258,8 @@ const ENGINE_MISTAKES: Changes[] = [
     ZONE,
     engine(
       { placement: { zone: null } },
-      { placement: { zone: { atMost: 2, hard: true } } },
-      { member: { replicas: 5 }, placement: { zone: { atMost: 1, hard: true } } },
+      { placement: { zone: { maxPods: 2, required: true } } },
+      { member: { replicas: 5 }, placement: { zone: { maxPods: 1, required: true } } },
       { member: { replicas: 4 }, group: { ...COPIES, spreadOver: '=Domain.ZONE' } },
       { member: { replicas: 6 }, group: COPIES },
     ),
@@ -267,7 +267,7 @@ const ENGINE_MISTAKES: Changes[] = [
   ...given({ ...ZONE, 'platform.zones': [] }, engine({ placement: { zone: null } })),
   ...given(
     { ...ZONE, 'platform.zones': ['a', 'b'] },
-    engine({ member: { replicas: 3 }, placement: { zone: { atMost: 2, hard: true } } }),
+    engine({ member: { replicas: 3 }, placement: { zone: { maxPods: 2, required: true } } }),
   ),
   ...given(
     PAUSES,

@@ -2,7 +2,7 @@
 import { BROKERS, CONTROL, COPIED_AGAIN, declare, ENLARGED, WITHOUT_CONTROL } from './declaration';
 import { FailoverWorld } from './world';
 import { KubeObject } from '../../../../harness/kubernetes/api';
-import { expected } from '../../../../harness/promises/broken';
+import { expected } from '../../../../harness/guarantees/broken';
 import { Figures } from '../../../../harness/record';
 import { avoiding, kubectl } from '../../../postgresql/cloudnative-pg/scheduling';
 import { CONTAINER } from '../../../postgresql/cloudnative-pg/world';

@@ -3,7 +3,7 @@ import { compareChanges, compareRows, PLACEHOLDER } from './compare';
 import { declare, SINK_SECRET } from './declaration';
 import { History, Row } from './history';
 import { CapturedRecord, readRecords } from './records';
-import { expected } from '../../../../harness/promises/broken';
+import { expected } from '../../../../harness/guarantees/broken';
 import { Figures } from '../../../../harness/record';
 import { EVENTS, READER } from '../declaration';
 import { ConnectWorld, WORKERS } from '../world';

@@ -5,7 +5,7 @@ import { archiveAll, backupFolder } from './backups';
 import { logged } from './cluster-lost';
 import { KubeObject } from '../../../../harness/kubernetes/api';
 import { installObjectStore } from '../../../../harness/object-store';
-import { expected } from '../../../../harness/promises/broken';
+import { expected } from '../../../../harness/guarantees/broken';
 import { Figures, seconds } from '../../../../harness/record';
 import { CLUSTER } from '../declaration';
 import { API_VERSION, CloudNativePgWorld, HEALING_SECONDS } from '../world';

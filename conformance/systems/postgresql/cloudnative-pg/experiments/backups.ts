@@ -1,7 +1,7 @@
 // The archive of the write-ahead log, and a restore from it.
 import { existsSync } from 'fs';
 import { join } from 'path';
-import { Broken, expected } from '../../../../harness/promises/broken';
+import { Broken, expected } from '../../../../harness/guarantees/broken';
 import { Figures, seconds, secondsSince } from '../../../../harness/record';
 import { POSTGRESQL_MAJOR } from '../../../../images/postgresql/recipe';
 import { CLUSTER, declareRestored, INSPECTOR, RECOVERY_POINT_SECONDS, RESTORED } from '../declaration';

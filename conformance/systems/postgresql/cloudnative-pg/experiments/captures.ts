@@ -1,6 +1,6 @@
 // The event trigger of a capture, on an instance whose Jobs' role is no superuser.
 import { Chart } from 'cdk8s';
-import { expected } from '../../../../harness/promises/broken';
+import { expected } from '../../../../harness/guarantees/broken';
 import { Figures } from '../../../../harness/record';
 import { Backend } from '../../access/backend';
 import { OPERATED } from '../../access/pods';

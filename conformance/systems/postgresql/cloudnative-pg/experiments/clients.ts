@@ -1,5 +1,5 @@
 // The permissions of clients, and their way through the pooler.
-import { expected } from '../../../../harness/promises/broken';
+import { expected } from '../../../../harness/guarantees/broken';
 import { Figures, seconds } from '../../../../harness/record';
 import { Client } from '../../client';
 import { AUDITOR, CLUSTER, DATABASE, Declaration, INTERN, READER, STRANGER } from '../declaration';

@@ -2,7 +2,7 @@
 import { readFileSync } from 'fs';
 import { KubeObject } from '../../../../harness/kubernetes/api';
 import { containerId } from '../../../../harness/kubernetes/status';
-import { expected } from '../../../../harness/promises/broken';
+import { expected } from '../../../../harness/guarantees/broken';
 import { Figures, seconds } from '../../../../harness/record';
 import { PATIENCE_SECONDS } from '../../client';
 import { DATABASE } from '../declaration';

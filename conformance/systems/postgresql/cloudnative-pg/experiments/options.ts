@@ -4,7 +4,7 @@ import { HOST } from '../../../../harness/cluster/network';
 import { KubeObject } from '../../../../harness/kubernetes/api';
 import { isReady } from '../../../../harness/kubernetes/status';
 import { poll } from '../../../../harness/poll';
-import { onlyGrantedPodsConnect } from '../../../../harness/promises/stranger';
+import { onlyGrantedPodsConnect } from '../../../../harness/guarantees/stranger';
 import { Figures } from '../../../../harness/record';
 import { PATIENCE_SECONDS } from '../../client';
 import { CLUSTER, EXPOSED, EXTERNAL, INTERN, WITH_WAL_VOLUME } from '../declaration';

@@ -8,7 +8,7 @@ import { roll } from './maintenance';
 import { namespaceOf } from '../../../../harness/kubernetes/namespace';
 import { containerId } from '../../../../harness/kubernetes/status';
 import { installObjectStore } from '../../../../harness/object-store';
-import { expected } from '../../../../harness/promises/broken';
+import { expected } from '../../../../harness/guarantees/broken';
 import { Figures } from '../../../../harness/record';
 import { CloudNativePgWorld } from '../world';
 

@@ -3,7 +3,7 @@ import { declarePair, declareSingle, EAST, Program, RECOVERY_POINT_SECONDS, WEST
 import { Site, STEP_SECONDS } from './site';
 import { LocalCluster } from '../../../../harness/cluster/cluster';
 import { PodNetwork } from '../../../../harness/cluster/pod-network';
-import { expected } from '../../../../harness/promises/broken';
+import { expected } from '../../../../harness/guarantees/broken';
 import { Figures, seconds, secondsSince } from '../../../../harness/record';
 import { WITNESS } from '../../witness';
 import { CLUSTER } from '../declaration';

@@ -1,6 +1,6 @@
 import { isIP } from 'net';
 import type * as k8s from '../../../../core/manifests/k8s';
-import { DestinationPlan, EgressPlan, ObjectStoreKind, ObjectStoreRequest } from '../../../../core/plan';
+import { DestinationPlan, EgressOptions, ObjectStoreKind, ObjectStoreRequest } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
 import { sortedJson } from '../../content-hash';
 import { namespacePeer } from '../network-policy';
@@ -40,7 +40,7 @@ function egressToAddresses(ranges: string[] | undefined, ports: number[] | undef
   return { to: ranges && ipBlocks(ranges), ports: ports && tcpPorts(ports) };
 }
 
-export function egressToDns({ dnsAddresses }: EgressPlan): k8s.NetworkPolicyEgressRule {
+export function egressToDns({ dnsAddresses }: EgressOptions): k8s.NetworkPolicyEgressRule {
   return {
     to: dnsAddresses && [...DNS_NAMESPACES.map(namespacePeer), ...ipBlocks(dnsAddresses)],
     ports: DNS_PORTS.flatMap((port) => (['UDP', 'TCP'] as const).map((protocol) => ({ port, protocol }))),
@@ -50,13 +50,13 @@ export function egressToDns({ dnsAddresses }: EgressPlan): k8s.NetworkPolicyEgre
 export function egressToApiServer({
   apiServerAddresses,
   apiServerPorts = API_SERVER_PORTS,
-}: EgressPlan): k8s.NetworkPolicyEgressRule {
+}: EgressOptions): k8s.NetworkPolicyEgressRule {
   return egressToAddresses(apiServerAddresses, apiServerPorts);
 }
 
 /** Returns the rules for the stores and their cloud identities, each once. `namespaceName`: that of the pods. */
 export function egressToStores(
-  egress: EgressPlan,
+  egress: EgressOptions,
   namespaceName: string,
   stores: ObjectStoreRequest[],
 ): k8s.NetworkPolicyEgressRule[] {
@@ -94,7 +94,7 @@ function findServiceNamespace(host: string, ownNamespace: string): string | unde
  * Kubernetes cluster is allowed by its namespace. The services for tokens use HTTPS, like the clouds' stores.
  */
 function egressToStoreEndpoint(
-  { storeAddresses }: EgressPlan,
+  { storeAddresses }: EgressOptions,
   ownNamespace: string,
   { endpoint }: ObjectStoreRequest,
 ): k8s.NetworkPolicyEgressRule {

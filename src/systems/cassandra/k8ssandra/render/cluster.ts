@@ -88,7 +88,7 @@ export function clusterResource(path: string, plan: WorkloadPlan): Manifest {
           pods: podMetadata(path, plan),
         },
         podPriorityClassName: priorityClassName,
-        podSecurityContext: podSecurity(path, plan.site, node.name, node.user),
+        podSecurityContext: podSecurity(path, plan.site, node.name, node.runAsUser),
         racks: racks(plan),
         readOnlyRootFilesystem: true,
         resources: withContainerLimits(plan.site, resourceRequirements(node.resources)),

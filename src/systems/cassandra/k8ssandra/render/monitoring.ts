@@ -1,7 +1,7 @@
 import { k8ssandraAlerts } from './alerts';
 import { memberLabels } from './names';
 import { needsReaper, REAPER, REAPER_METRICS_PATH, reaperLabels } from './reaper';
-import { ScrapePlan, ScrapeWay, WorkloadPlan } from '../../../../core/plan';
+import { ScrapePlan, ScrapeDiscovery, WorkloadPlan } from '../../../../core/plan';
 import { Manifest } from '../../../../render/builtin/manifest';
 import { alertRules } from '../../../../render/builtin/monitoring/alert-rules';
 import { podMonitorForSelector } from '../../../../render/builtin/monitoring/pod-monitor';
@@ -15,7 +15,7 @@ export function monitoringObjects(plan: WorkloadPlan): Manifest[] {
   const { monitoring } = plan;
   if (!monitoring) return [];
   return [
-    ...(monitoring.scrape.way === ScrapeWay.POD_MONITOR ? podMonitors(plan, monitoring.scrape) : []),
+    ...(monitoring.scrape.discovery === ScrapeDiscovery.POD_MONITOR ? podMonitors(plan, monitoring.scrape) : []),
     alertRules(plan, { ...monitoring, alerts: k8ssandraAlerts(plan, monitoring) }),
   ];
 }

@@ -33,5 +33,8 @@ export function racks(plan: WorkloadPlan): Rack[] {
  * it permits sharing only with a limit on CPU: ValidateSingleDatacenter of cass-operator.
  */
 export function canShareNodes({ placement = [], resources }: ComponentPlan): boolean {
-  return placement.some(({ over, hard }) => over === Domain.HOST && !hard) && resources.cpuLimitMillis !== undefined;
+  return (
+    placement.some(({ domain, required }) => domain === Domain.HOST && !required) &&
+    resources.cpuLimitMillis !== undefined
+  );
 }

@@ -76,7 +76,7 @@ export function reaperSpec(path: string, plan: WorkloadPlan): object | undefined
     storageConfig: {
       accessModes: ['ReadWriteOnce'],
       resources: { requests: { storage: '1Gi' } },
-      storageClassName: volumes.find(({ durable }) => durable)?.storageClass ?? plan.site.storageClass,
+      storageClassName: volumes.find(({ persistent }) => persistent)?.storageClass ?? plan.site.storageClass,
     } satisfies k8s.PersistentVolumeClaimSpec,
     storageType: 'local',
     tolerations,

@@ -5,11 +5,11 @@ import { flinkPodTemplate, flinkProcessResources } from './pods';
 import { resolveFlinkConfiguration, isAutoscaled, isHighlyAvailable, upgradeMode } from './settings';
 import { stateGuardConfigMap, withStateGuard } from './state-guard';
 import { checkStandalone, resolveFlinkVersionField } from './versions';
-import { BudgetPlan, ComponentPlan, ScrapeWay, WorkloadPlan } from '../../../../core/plan';
+import { PdbPlan, ComponentPlan, ScrapeDiscovery, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
 import { effectiveCpuLimitMillis } from '../../../../core/platform/limits';
 import { riskAnnotations } from '../../../../render/builtin/annotations/accepted-risks';
-import { disruptionBudget, hasScalableOwner } from '../../../../render/builtin/controllers/disruption-budget';
+import { podDisruptionBudget, hasScalableOwner } from '../../../../render/builtin/controllers/pod-disruption-budget';
 import { workingFilesConfigMaps } from '../../../../render/builtin/init-containers/working-files';
 import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
 import { alertRules } from '../../../../render/builtin/monitoring/alert-rules';
@@ -38,7 +38,7 @@ export interface FlinkOperatorConfig {
 }
 
 /**
- * Renders a FlinkDeployment (flink.apache.org/v1beta1) with its ServiceAccounts, permissions, network policies, budgets
+ * Renders a FlinkDeployment (flink.apache.org/v1beta1) with its ServiceAccounts, permissions, network policies, PDBs
  * and monitoring.
  */
 export function flinkDeployment(path: string, plan: WorkloadPlan, operator: FlinkOperatorConfig): Manifest[] {
@@ -104,7 +104,7 @@ export function flinkDeployment(path: string, plan: WorkloadPlan, operator: Flin
         },
       },
     },
-    ...disruptionBudgets(path, plan, worker, operator.standalone, isAutoscaled(settings)),
+    ...podDisruptionBudgets(path, plan, worker, operator.standalone, isAutoscaled(settings)),
     ...monitoringObjects(plan, isAutoscaled(settings) ? worker : undefined),
   ];
 }
@@ -149,24 +149,21 @@ function standbyWorkerSettings({ groups }: WorkloadPlan, worker: ComponentPlan):
  * Renders the PodDisruptionBudgets of JobManagers and workers.
  *
  * The JobManager's Deployment owns the workers that the JobManager creates (Fabric8FlinkKubeClient.setOwnerReference).
- * For `maxUnavailable`, Kubernetes would use the replicas of that Deployment as their number, so their budget has
- * `minAvailable`. If the autoscaler sets their number, they have no budget, because one for more workers than there are
+ * For `maxUnavailable`, Kubernetes would use the replicas of that Deployment as their number, so their PDB has
+ * `minAvailable`. If the autoscaler sets their number, they have no PDB, because one for more workers than there are
  * would block drains.
  */
-function disruptionBudgets(
+function podDisruptionBudgets(
   path: string,
   plan: WorkloadPlan,
   worker: ComponentPlan,
   standalone: boolean,
   autoscaled: boolean,
 ): Manifest[] {
-  const hasKnownPodCount = ({ components }: BudgetPlan) =>
-    standalone || !autoscaled || !components.includes(worker.name);
+  const hasKnownPodCount = ({ components }: PdbPlan) => standalone || !autoscaled || !components.includes(worker.name);
   const canUseMaxUnavailable = (component: ComponentPlan) =>
     hasScalableOwner(component) && (standalone || component.name !== worker.name);
-  return plan.budgets
-    .filter(hasKnownPodCount)
-    .map((budget) => disruptionBudget(path, plan, budget, canUseMaxUnavailable));
+  return plan.pdbs.filter(hasKnownPodCount).map((pdb) => podDisruptionBudget(path, plan, pdb, canUseMaxUnavailable));
 }
 
 /**
@@ -180,7 +177,7 @@ function monitoringObjects(plan: WorkloadPlan, autoscaledComponent?: ComponentPl
   );
   const monitoring = { ...plan.monitoring, alerts };
   return [
-    ...(monitoring.scrape.way === ScrapeWay.POD_MONITOR ? [podMonitor(plan, monitoring)] : []),
+    ...(monitoring.scrape.discovery === ScrapeDiscovery.POD_MONITOR ? [podMonitor(plan, monitoring)] : []),
     ...(monitoring.alerts.length > 0 ? [alertRules(plan, monitoring)] : []),
     ...(monitoring.dashboard ? [dashboardConfigMap(plan, monitoring.dashboard)] : []),
   ];

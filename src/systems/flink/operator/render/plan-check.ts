@@ -56,7 +56,7 @@ export function checkPlan(path: string, version: string, plan: WorkloadPlan): [C
       change: 'remove upgrade, and change the program in one commit',
     });
   }
-  const durable = [leader, worker].flatMap(({ volumes }) => volumes ?? []).find((volume) => volume.durable);
+  const durable = [leader, worker].flatMap(({ volumes }) => volumes ?? []).find((volume) => volume.persistent);
   if (durable) {
     refuse({
       path,

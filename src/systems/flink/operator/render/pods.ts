@@ -31,7 +31,7 @@ const SCRIPT_VARIABLES = [
  * begins like this.
  * https://github.com/apache/flink-kubernetes-operator/blob/release-1.15.0/flink-kubernetes-standalone/src/main/java/org/apache/flink/kubernetes/operator/kubeclient/decorators/UserLibMountDecorator.java
  */
-const UNUSED_USRLIB_VOLUME = { name: 'usrlib-unused', path: '/opt/flink/usrlib-unused', durable: false };
+const UNUSED_USRLIB_VOLUME = { name: 'usrlib-unused', path: '/opt/flink/usrlib-unused', persistent: false };
 
 /**
  * Returns the pod template of a component, without the parts that Flink or other fields of the FlinkDeployment define.
@@ -48,9 +48,9 @@ export function flinkPodTemplate(
     files: __,
     runPath: ___,
     command: ____,
-    gate: _____,
-    alive: ______,
-    farewell,
+    readinessProbe: _____,
+    livenessProbe: ______,
+    termination,
     ...rest
   } = component;
   const environment = Object.fromEntries(
@@ -64,23 +64,23 @@ export function flinkPodTemplate(
   const builtinConfigMaps = plan.components.map((each) => podOwnerName(plan, each));
   const template = podTemplate(path, plan, {
     ...rest,
-    configs: component.configs?.filter(({ configMapName }) => !builtinConfigMaps.includes(configMapName)),
+    configMaps: component.configMaps?.filter(({ configMapName }) => !builtinConfigMaps.includes(configMapName)),
     environment,
-    farewell: farewell && {
-      waitSeconds: farewell.waitSeconds,
-      stopSeconds: farewell.stopSeconds,
-      graceSeconds: farewell.graceSeconds,
+    termination: termination && {
+      preStopSeconds: termination.preStopSeconds,
+      stopSeconds: termination.stopSeconds,
+      gracePeriodSeconds: termination.gracePeriodSeconds,
     },
     ports: component.ports.filter(({ audience }) => audience === Audience.MONITORING),
     volumes: [
       ...(component.volumes ?? []),
-      { name: 'log', path: LOG_PATH, durable: false },
+      { name: 'log', path: LOG_PATH, persistent: false },
       ...(isStandaloneLeader ? [UNUSED_USRLIB_VOLUME] : []),
       // the entry point creates a folder for each plugin, and links the jar into it
       ...plugins.map((plugin, index) => ({
         name: `plugin-${index}`,
         path: `${PLUGIN_PATH}/${plugin}`,
-        durable: false,
+        persistent: false,
       })),
     ],
   });
@@ -90,10 +90,15 @@ export function flinkPodTemplate(
 
 /** Returns the resources of a Flink process. The memory is that of the whole process, and not only the heap. */
 export function flinkProcessResources({ site }: WorkloadPlan, component: ComponentPlan): object {
-  const { cpuMillis, memoryBytes, memoryRequestBytes = memoryBytes, diskBytes: declared } = component.resources;
+  const {
+    cpuMillis,
+    memoryBytes,
+    memoryRequestBytes = memoryBytes,
+    ephemeralStorageBytes: declared,
+  } = component.resources;
   // the operator writes it as request and as limit
   const diskBytes = site.admission?.limits
-    ? site.admission.limits.diskBytes + nodeDiskVolumeBytes(component)
+    ? site.admission.limits.ephemeralStorageBytes + nodeDiskVolumeBytes(component)
     : declared;
   return {
     cpu: cpuMillis === undefined ? undefined : cpuMillis / 1000,

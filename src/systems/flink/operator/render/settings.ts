@@ -181,7 +181,7 @@ function checkNesting(
  */
 function portSettings(ports: PortPlan[]): Record<string, string> {
   const setting = (name: string, key: string) =>
-    ports.filter((port) => port.name === name).map(({ number }) => [key, String(number)]);
+    ports.filter((port) => port.name === name).map(({ containerPort }) => [key, String(containerPort)]);
   return Object.fromEntries([
     ...setting('data', 'taskmanager.data.port'),
     ...setting('query', 'metrics.internal.query-service.port'),

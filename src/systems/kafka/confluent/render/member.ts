@@ -57,7 +57,7 @@ export function memberResource(
   const pod = withFreeSpaceScripts(path, plan, component.pod);
   const [volume] = component.volumes!;
   const storageClass = volume.storageClass ?? plan.site.storageClass;
-  const budget = plan.budgets.find(({ components }) => components.includes(name));
+  const pdb = plan.pdbs.find(({ components }) => components.includes(name));
   const secured = usesMutualTls(plan);
   // the operator deletes the claims with the resource, so retaining them means that GitOps tools must not delete the
   // resource
@@ -89,7 +89,7 @@ export function memberResource(
       license: operator.globalLicense ? { globalLicense: true } : undefined,
       metrics: exporterSpec(plan),
       mountedVolumes: { volumeMounts: addedMounts(pod), volumes: addedVolumes(pod) },
-      pdb: { enabled: budget !== undefined, maxUnavailable: budget?.maxUnavailable },
+      pdb: { enabled: pdb !== undefined, maxUnavailable: pdb?.maxUnavailable },
       podTemplate: podTemplate(path, plan, { ...component, pod }),
       replicas,
       storageClass: storageClass === undefined ? undefined : { name: storageClass },
@@ -105,20 +105,20 @@ export function keepsMembers({ components }: WorkloadPlan): boolean {
 }
 
 function podTemplate(path: string, plan: WorkloadPlan, component: ComponentPlan): Fields {
-  const { name, pod, farewell, user } = component;
+  const { name, pod, termination, runAsUser } = component;
   const { nodeSelector, priorityClassName, tolerations } = podSpecAdditions(pod);
   return {
     affinity: withNodeSelector(affinity(plan, component), nodeSelector),
     annotations: mergePodAnnotations(path, name, scrapeAnnotationsForPort(plan, PORTS.metrics), pod),
     envVars: orNone(addedVariables(pod)),
     labels: mergePodLabels(path, name, selectorLabels(plan, name), pod),
-    podSecurityContext: podSecurity(path, plan.site, name, user),
+    podSecurityContext: podSecurity(path, plan.site, name, runAsUser),
     priorityClassName,
     resources: withContainerLimits(plan.site, resourceRequirements(component.resources)),
     // it is not known whether the image works with a read-only root file system
     securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } } satisfies k8s.SecurityContext,
     serviceAccountName: serviceAccountName(plan, name),
-    terminationGracePeriodSeconds: farewell?.graceSeconds,
+    terminationGracePeriodSeconds: termination?.gracePeriodSeconds,
     tolerations,
     topologySpreadConstraints: topologySpread(plan, component),
   };

@@ -1,5 +1,5 @@
 import { Fields } from '../../../../core/manifests/value';
-import { ScrapeWay, WorkloadPlan } from '../../../../core/plan';
+import { ScrapeDiscovery, WorkloadPlan } from '../../../../core/plan';
 import { Manifest } from '../../../../render/builtin/manifest';
 import { alertRules } from '../../../../render/builtin/monitoring/alert-rules';
 import { dashboardConfigMap } from '../../../../render/builtin/monitoring/dashboard';
@@ -29,7 +29,7 @@ export function monitoringObjects(plan: WorkloadPlan): Manifest[] {
     components.map(({ name }) => name),
   );
   return [
-    ...(monitoring.scrape.way === ScrapeWay.POD_MONITOR
+    ...(monitoring.scrape.discovery === ScrapeDiscovery.POD_MONITOR
       ? [podMonitorForSelector(plan, monitoring.scrape, PORT_NAME, members)]
       : []),
     ...(monitoring.alerts.length > 0 ? [alertRules(plan, monitoring)] : []),

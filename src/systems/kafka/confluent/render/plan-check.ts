@@ -78,7 +78,7 @@ export function checkPlan(path: string, plan: WorkloadPlan): void {
       `remove it, and issue the certificates for subjects such as CN=${plan.name}-${BROKER},O=${plan.namespaceName}`,
     );
   }
-  if (plan.spread?.piecesAtOnce !== resolveRebalanceSpeed(path).piecesAtOnce) {
+  if (plan.rebalance?.piecesAtOnce !== resolveRebalanceSpeed(path).piecesAtOnce) {
     reject('rebalance.partitionsAtOnce', 'Self-Balancing decides how many partitions it moves at once');
   }
   if (brokers.draining?.length) {
@@ -94,7 +94,7 @@ export function checkPlan(path: string, plan: WorkloadPlan): void {
   if (brokers.guardedRollout) {
     reject('guards.rollout', 'Confluent for Kubernetes already delays a restart while partitions are under-replicated');
   }
-  if (!brokers.volumes![0].durable) {
+  if (!brokers.volumes![0].persistent) {
     reject(
       'storage',
       'Confluent for Kubernetes supports only persistent volumes',

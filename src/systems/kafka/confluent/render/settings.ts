@@ -19,8 +19,9 @@ const AUTHORIZER_SETTINGS = {
 /** Returns the settings of a member as lines of a properties file. */
 export function serverSettings(path: string, plan: WorkloadPlan, { settings = {} }: ComponentPlan): string[] {
   checkSettings(path, settings);
-  const { spread } = plan;
-  const throttle = spread && !spread.bytesPerSecondIsDefault && { [THROTTLE_KEY]: String(spread.bytesPerSecond) };
+  const { rebalance } = plan;
+  const throttle = rebalance &&
+    !rebalance.bytesPerSecondIsDefault && { [THROTTLE_KEY]: String(rebalance.bytesPerSecond) };
   if (throttle && THROTTLE_KEY in settings) {
     refuse({
       path,

@@ -25,7 +25,7 @@ export function connectPodLabels(name: string): Record<string, string> {
 
 /**
  * Returns the renderer for workers on Strimzi. Strimzi creates the network policy for the REST API and the disruption
- * budget, applies the connectors and restarts them. `user`: the workers' user; undefined in a plaintext cluster.
+ * PDB, applies the connectors and restarts them. `user`: the workers' user; undefined in a plaintext cluster.
  */
 export function strimziConnectRenderer(
   request: WorkersRequest,

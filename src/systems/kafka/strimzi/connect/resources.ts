@@ -1,5 +1,5 @@
 import type * as k8s from '../../../../core/manifests/k8s';
-import { ComponentPlan, ContentPlan, PodPlan, WorkloadPlan } from '../../../../core/plan';
+import { ComponentPlan, ContentPlan, PodOptions, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
 import { MIB } from '../../../../core/props/bytes';
 import { riskAnnotations } from '../../../../render/builtin/annotations/accepted-risks';
@@ -68,7 +68,10 @@ export function kafkaConnect(
       livenessProbe: livenessProbe(worker),
       metricsConfig: metricsConfig(plan),
       offsetStorageTopic,
-      readinessProbe: { periodSeconds: worker.gate!.everySeconds, timeoutSeconds: worker.gate!.timeoutSeconds },
+      readinessProbe: {
+        periodSeconds: worker.readinessProbe!.periodSeconds,
+        timeoutSeconds: worker.readinessProbe!.timeoutSeconds,
+      },
       replicas: worker.replicas,
       resources: withContainerLimits(plan.site, resourceRequirements(worker.resources)),
       statusStorageTopic,
@@ -79,7 +82,7 @@ export function kafkaConnect(
           volumes: additions.volumes?.map((volume) =>
             withRenamedFiles(worker, container?.volumeMounts, withOptionalSecret(worker, volume)),
           ),
-          terminationGracePeriodSeconds: worker.farewell!.graceSeconds,
+          terminationGracePeriodSeconds: worker.termination!.gracePeriodSeconds,
           // Strimzi's 5 MiB are too small for the native libraries of codecs and drivers.
           tmpDirSizeLimit: byteQuantity(worker.temporaryBytes!),
           topologySpreadConstraints: topologySpread(plan, worker, podLabels),
@@ -96,12 +99,12 @@ export function kafkaConnect(
  * while a worker starts its tasks, and may take 10 s. With Strimzi's defaults the kubelet ends a worker that needs more
  * than 80 s to start, and there is no startup probe.
  */
-function livenessProbe({ alive }: ComponentPlan): object {
-  const { everySeconds, timeoutSeconds, failures } = alive!;
+function livenessProbe({ livenessProbe: alive }: ComponentPlan): object {
+  const { periodSeconds, timeoutSeconds, failureThreshold } = alive!;
   return {
-    failureThreshold: failures,
+    failureThreshold: failureThreshold,
     initialDelaySeconds: LIVENESS_DELAY_SECONDS,
-    periodSeconds: everySeconds,
+    periodSeconds: periodSeconds,
     timeoutSeconds,
   };
 }
@@ -137,7 +140,7 @@ function renewalConfigMapName(plan: WorkloadPlan): string {
   return `${plan.name}-renewal`;
 }
 
-function withRenewalScripts(plan: WorkloadPlan, pod: PodPlan): PodPlan {
+function withRenewalScripts(plan: WorkloadPlan, pod: PodOptions): PodOptions {
   return {
     ...pod,
     environment: { BASH_ENV: `${RENEWAL_PATH}/${HOOK_SCRIPT}`, ...pod.environment },
@@ -184,8 +187,8 @@ function authenticationFields(
 }
 
 /** Returns the user's additions together with the files and variables of connectors and grants. */
-function podOptionsWithGrants(worker: ComponentPlan): PodPlan {
-  const { pod, secrets = [], configs = [], environment = {}, secretVariables = [] } = worker;
+function podOptionsWithGrants(worker: ComponentPlan): PodOptions {
+  const { pod, secrets = [], configMaps = [], environment = {}, secretVariables = [] } = worker;
   const granted = Object.fromEntries(
     Object.entries(environment).filter(([name]) => !START_SCRIPT_VARIABLES.includes(name)),
   );
@@ -201,17 +204,18 @@ function podOptionsWithGrants(worker: ComponentPlan): PodPlan {
         secretName,
         keys: key === undefined ? undefined : [key],
       })),
-      ...configs.map(({ path, configMapName }) => ({ path: MOUNT_ROOT + path, configMapName })),
+      ...configMaps.map(({ path, configMapName }) => ({ path: MOUNT_ROOT + path, configMapName })),
     ],
   };
 }
 
 /** Returns values in which the mounted folders have the paths that they get with Strimzi. */
 function withStrimziMountPaths(
-  { secrets = [], configs = [] }: ComponentPlan,
+  { secrets = [], configMaps = [] }: ComponentPlan,
   values: Record<string, string>,
 ): Record<string, string> {
-  const isMounted = (path: string) => [...secrets, ...configs].some((mount) => `${path}/`.startsWith(`${mount.path}/`));
+  const isMounted = (path: string) =>
+    [...secrets, ...configMaps].some((mount) => `${path}/`.startsWith(`${mount.path}/`));
   const prefixMountPaths = (value: string) =>
     value.replace(/(?<![\w/])\/etc\/[\w./-]+/g, (path) => (isMounted(path) ? MOUNT_ROOT + path : path));
   return Object.fromEntries(Object.entries(values).map(([name, value]) => [name, prefixMountPaths(value)]));

@@ -40,7 +40,7 @@ function goalsForFewZones(
       .map((group) => group.copies),
   );
   const zones = plan.site.zones.length;
-  const spreadIsRequired = brokers.placement?.some(({ over, hard }) => over === Domain.ZONE && hard);
+  const spreadIsRequired = brokers.placement?.some(({ domain, required }) => domain === Domain.ZONE && required);
   if (zones < 2 || (spreadIsRequired && zones >= Math.max(copies, topicCopies))) return undefined;
   return {
     'anomaly.detection.goals': formatGoals(RACK_GOAL, 'MinTopicLeadersPerBroker', ...CAPACITY_GOALS),
@@ -101,7 +101,7 @@ export function kafkaResource(
         metricsConfig: metricsConfig(plan),
         rack: plan.site.zones.length > 1 ? { topologyKey: plan.site.zoneLabel } : undefined,
         template: {
-          podDisruptionBudget: plan.budgets.length > 0 ? { maxUnavailable: strictestMaxUnavailable(plan) } : undefined,
+          podDisruptionBudget: plan.pdbs.length > 0 ? { maxUnavailable: strictestMaxUnavailable(plan) } : undefined,
           podSet: {
             metadata: {
               annotations: {
@@ -136,11 +136,11 @@ function brokerComponent(plan: WorkloadPlan): ComponentPlan {
 }
 
 /**
- * Returns the lowest `maxUnavailable` of the plan's budgets, because Strimzi has a single budget for the pods of all
+ * Returns the lowest `maxUnavailable` of the plan's PDBs, because Strimzi has a single PDB for the pods of all
  * pools.
  */
-function strictestMaxUnavailable({ budgets }: WorkloadPlan): number {
-  return Math.min(...budgets.map(({ maxUnavailable }) => maxUnavailable));
+function strictestMaxUnavailable({ pdbs }: WorkloadPlan): number {
+  return Math.min(...pdbs.map(({ maxUnavailable }) => maxUnavailable));
 }
 
 /** Settings for automatic rebalances when brokers are added, and before they are removed. */

@@ -1,6 +1,6 @@
 import { STRIMZI_CLUSTER_LABEL } from './names';
 import type * as k8s from '../../../../core/manifests/k8s';
-import { Credentials, EndpointPlan, EndpointRole, ExposedBy, WorkloadPlan } from '../../../../core/plan';
+import { Credentials, EndpointPlan, EndpointRole, ExposureType, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
 import { compareVersions } from '../../../../core/props/version';
 import { serviceDnsNames } from '../../../../render/builtin/names';
@@ -14,10 +14,10 @@ const AUTHENTICATION: Record<Credentials, { type: string } | undefined> = {
   [Credentials.NONE]: undefined,
 };
 
-const LISTENER_TYPES: Record<ExposedBy, string> = {
-  [ExposedBy.LOAD_BALANCER]: 'loadbalancer',
-  [ExposedBy.NODE_PORT]: 'nodeport',
-  [ExposedBy.ROUTE]: 'route',
+const LISTENER_TYPES: Record<ExposureType, string> = {
+  [ExposureType.LOAD_BALANCER]: 'loadbalancer',
+  [ExposureType.NODE_PORT]: 'nodeport',
+  [ExposureType.ROUTE]: 'route',
 };
 
 /** Returns a listener for each port that clients use. `version`: that of Strimzi. */
@@ -38,9 +38,9 @@ export function strimziListeners(path: string, version: string, plan: WorkloadPl
       // separate policy.
       networkPolicyPeers:
         exposed.length > 0 ? undefined : [{ podSelector: { matchLabels: ownPods } } satisfies k8s.NetworkPolicyPeer],
-      port: port.number,
+      port: port.containerPort,
       tls: endpoint.encrypted,
-      type: exposed.length > 0 ? LISTENER_TYPES[exposed[0].exposure!.by] : 'internal',
+      type: exposed.length > 0 ? LISTENER_TYPES[exposed[0].exposure!.type] : 'internal',
     };
   });
 }
@@ -60,14 +60,14 @@ function externalConfiguration(path: string, version: string, plan: WorkloadPlan
   const bootstrap = endpoints.find(({ role }) => role !== EndpointRole.EACH)!;
   const perBroker = endpoints.find(({ role }) => role === EndpointRole.EACH)!;
   const { component } = resolveEndpointTarget(path, plan, perBroker);
-  const { by, host, nodePort, loadBalancerClass, sourceRanges } = bootstrap.exposure!;
+  const { type, host, nodePort, loadBalancerClass, sourceRanges } = bootstrap.exposure!;
   const hostTemplate = perBroker.exposure!.host.replace('{ordinal}', '{nodeId}');
-  if (by === ExposedBy.ROUTE) return { bootstrap: { host }, hostTemplate };
+  if (type === ExposureType.ROUTE) return { bootstrap: { host }, hostTemplate };
   const annotationsTemplate = exposureAnnotations(path, plan, perBroker, {
     ...perBroker.exposure!,
     host: hostTemplate,
   });
-  const byLoadBalancer = by === ExposedBy.LOAD_BALANCER;
+  const byLoadBalancer = type === ExposureType.LOAD_BALANCER;
   return {
     // The templates cover the brokers that the list lacks: one that is drained before its removal, and IDs with gaps.
     // Without its annotations, a private load balancer can become public.

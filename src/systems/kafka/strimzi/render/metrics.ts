@@ -1,5 +1,5 @@
 import type * as k8s from '../../../../core/manifests/k8s';
-import { ScrapeWay, WorkloadPlan } from '../../../../core/plan';
+import { ScrapeDiscovery, WorkloadPlan } from '../../../../core/plan';
 import { withoutUndefined } from '../../../../core/plan/absent';
 import { retainsData, withPruneProtection } from '../../../../operators/custom-resources/prune-protection';
 import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
@@ -11,7 +11,7 @@ import { podMonitorForSelector, scrapeAnnotationsForPort } from '../../../../ren
  * The port of the exporter, which is part of Strimzi's images.
  * https://github.com/strimzi/strimzi-kafka-operator/tree/1.2.0/packaging/examples/metrics
  */
-const EXPORTER_PORT = { name: 'tcp-prometheus', number: 9404 };
+const EXPORTER_PORT = { name: 'tcp-prometheus', containerPort: 9404 };
 /** The key of the exporter's configuration in the ConfigMap. */
 const RULES_KEY = 'jmx-exporter.yaml';
 
@@ -26,7 +26,7 @@ export function metricsConfig(plan: WorkloadPlan): any {
 
 /** The annotations for a Prometheus server without the Prometheus operator. */
 export function strimziScrapeAnnotations(plan: WorkloadPlan): Record<string, string> {
-  return scrapeAnnotationsForPort(plan, EXPORTER_PORT.number);
+  return scrapeAnnotationsForPort(plan, EXPORTER_PORT.containerPort);
 }
 
 /** Renders the exporter's configuration, and the objects for scraping, alerts and the dashboard. */
@@ -41,7 +41,7 @@ export function metricsObjects(plan: WorkloadPlan, podLabels: Record<string, str
       metadata: objectMetadata(plan, metricsConfigMapName(plan)),
       data: withoutUndefined({ [RULES_KEY]: monitoring.exporterRules }),
     } satisfies k8s.ConfigMap),
-    ...(monitoring.scrape.way === ScrapeWay.POD_MONITOR
+    ...(monitoring.scrape.discovery === ScrapeDiscovery.POD_MONITOR
       ? [podMonitorForSelector(plan, monitoring.scrape, EXPORTER_PORT.name, { matchLabels: podLabels })]
       : []),
     ...(monitoring.alerts.length > 0 ? [alertRules(plan, monitoring)] : []),

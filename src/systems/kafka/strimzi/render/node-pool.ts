@@ -78,7 +78,7 @@ function formatHeapSize(heapBytes: number): string {
  */
 function jbodVolume(volume: VolumePlan, id: number, defaultStorageClass?: string): any {
   const common = { id, kraftMetadata: id === 0 ? 'shared' : undefined };
-  if (!volume.durable) {
+  if (!volume.persistent) {
     return {
       ...common,
       sizeLimit: volume.bytes === undefined ? undefined : byteQuantity(volume.bytes),

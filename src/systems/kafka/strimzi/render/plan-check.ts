@@ -3,7 +3,7 @@ import { checkPodOptions } from './pods';
 import { refuse } from '../../../../core/guarantees/message';
 import { refuseUnlessAccepted } from '../../../../core/guarantees/named-violations';
 import { Rule } from '../../../../core/guarantees/rule';
-import { ExposedBy, WorkloadPlan } from '../../../../core/plan';
+import { ExposureType, WorkloadPlan } from '../../../../core/plan';
 import { minorOf } from '../../../../core/props/version';
 
 /**
@@ -74,14 +74,16 @@ export function checkPlan(path: string, version: string, plan: WorkloadPlan): vo
 
 function checkExposures(path: string, version: string, { endpoints, site }: WorkloadPlan): void {
   const place = { path, what: 'externalAccess' };
-  if (endpoints.some(({ exposure }) => exposure?.by === ExposedBy.ROUTE) && !site.admission?.assignsUsers) {
+  if (endpoints.some(({ exposure }) => exposure?.type === ExposureType.ROUTE) && !site.admission?.assignsUsers) {
     refuse({
       ...place,
       problem: 'only OpenShift has Routes',
       change: 'declare Platform.openShift(), or use a load balancer or node ports',
     });
   }
-  const isPrivate = endpoints.some(({ exposure }) => exposure?.by === ExposedBy.LOAD_BALANCER && !exposure.internet);
+  const isPrivate = endpoints.some(
+    ({ exposure }) => exposure?.type === ExposureType.LOAD_BALANCER && !exposure.internet,
+  );
   if (isPrivate && !hasAnnotationsTemplate(version)) {
     refuseUnlessAccepted(Rule.SECURITY_LEAST_PRIVILEGE, 'externalAccess: private load balancers', {
       ...place,

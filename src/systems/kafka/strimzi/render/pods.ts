@@ -2,7 +2,7 @@ import { strimziScrapeAnnotations } from './metrics';
 import { poolSelector } from './names';
 import { refuse } from '../../../../core/guarantees/message';
 import type * as k8s from '../../../../core/manifests/k8s';
-import { ComponentPlan, PodPlan, SitePlan, WorkloadPlan } from '../../../../core/plan';
+import { ComponentPlan, PodOptions, SitePlan, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
 import { refusePodFields } from '../../../../core/props/pod';
 import { volumeTypes } from '../../../../core/props/pod-spec';
@@ -59,7 +59,7 @@ const VOLUME_TYPES = ['configMap', 'csi', 'emptyDir', 'image', 'persistentVolume
  * Checks the user's volumes, init containers, pull policy and ServiceAccount. It may warn, so it is called once for a
  * construct.
  */
-export function checkPodOptions(path: string, site: SitePlan, pod: PodPlan | undefined): void {
+export function checkPodOptions(path: string, site: SitePlan, pod: PodOptions | undefined): void {
   checkMountLimit(path, site, pod, MOUNT_LIMIT);
   refusePodFields(path, pod, ['addedInitContainers'], {
     problem: 'Strimzi does not support additional containers',
@@ -91,7 +91,7 @@ export function checkPodOptions(path: string, site: SitePlan, pod: PodPlan | und
 }
 
 /** Returns the template of a container with the user's variables and files. */
-export function containerTemplate(pod: PodPlan | undefined): ContainerTemplate {
+export function containerTemplate(pod: PodOptions | undefined): ContainerTemplate {
   return {
     env: orNone(addedVariables(pod)),
     securityContext: RESTRICTED_SECURITY_CONTEXT,
@@ -109,7 +109,7 @@ export function nodePoolTemplate(
   component: ComponentPlan,
   scales: boolean,
 ): { pod: PodTemplate; kafkaContainer: ContainerTemplate; initContainer: ContainerTemplate } {
-  const { farewell } = component;
+  const { termination } = component;
   const pod = withFreeSpaceScripts(path, plan, component.pod);
   checkPodAdditions(path, component);
   const labels = poolSelector(plan, component.name);
@@ -117,7 +117,7 @@ export function nodePoolTemplate(
     pod: {
       ...podTemplateAdditions(pod, affinity(plan, component, labels), strimziScrapeAnnotations(plan)),
       securityContext: volumeOwnership(plan.site, component),
-      terminationGracePeriodSeconds: farewell?.graceSeconds,
+      terminationGracePeriodSeconds: termination?.gracePeriodSeconds,
       topologySpreadConstraints: topologySpread(plan, component, labels)?.map((constraint) =>
         scales ? withFixedMaxSkew(plan, constraint) : constraint,
       ),
@@ -132,7 +132,7 @@ export function nodePoolTemplate(
  * so it repeats that `fsGroup`: BaselinePodSecurityProvider.java.
  */
 function volumeOwnership(site: SitePlan, { volumes = [] }: ComponentPlan): k8s.PodSecurityContext | undefined {
-  if (!volumes.some(({ durable }) => durable)) return undefined;
+  if (!volumes.some(({ persistent }) => persistent)) return undefined;
   return withoutAssignedIds(site, { fsGroup: 0, fsGroupChangePolicy: 'OnRootMismatch' });
 }
 
@@ -181,7 +181,7 @@ function withFixedMaxSkew(
  * `fullAffinity`: the affinity of a component, which includes the user's.
  */
 export function podTemplateAdditions(
-  pod: PodPlan | undefined,
+  pod: PodOptions | undefined,
   fullAffinity?: k8s.Affinity,
   annotations: Record<string, string> = {},
 ): PodTemplate {

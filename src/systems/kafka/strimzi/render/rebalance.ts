@@ -10,7 +10,7 @@ import { Manifest } from '../../../../render/builtin/manifest';
  * https://github.com/strimzi/strimzi-kafka-operator/blob/1.2.0/documentation/modules/cruise-control/proc-automating-rebalances.adoc
  */
 export function rebalanceTemplate(plan: WorkloadPlan): Manifest[] {
-  if (!plan.spread) return [];
+  if (!plan.rebalance) return [];
   return [
     {
       apiVersion: API_VERSION,
@@ -20,8 +20,8 @@ export function rebalanceTemplate(plan: WorkloadPlan): Manifest[] {
         annotations: { 'strimzi.io/rebalance-template': 'true' },
       },
       spec: {
-        concurrentPartitionMovementsPerBroker: plan.spread.piecesAtOnce,
-        replicationThrottle: plan.spread.bytesPerSecondIsDefault ? undefined : plan.spread.bytesPerSecond,
+        concurrentPartitionMovementsPerBroker: plan.rebalance.piecesAtOnce,
+        replicationThrottle: plan.rebalance.bytesPerSecondIsDefault ? undefined : plan.rebalance.bytesPerSecond,
       },
     },
   ];
@@ -29,7 +29,7 @@ export function rebalanceTemplate(plan: WorkloadPlan): Manifest[] {
 
 /** The automatic rebalances of Cruise Control. Without a template they run at full speed. */
 export function autoRebalance(plan: WorkloadPlan): any {
-  const template = plan.spread ? { name: templateName(plan) } : undefined;
+  const template = plan.rebalance ? { name: templateName(plan) } : undefined;
   return ['add-brokers', 'remove-brokers'].map((mode) => ({ mode, template }));
 }
 

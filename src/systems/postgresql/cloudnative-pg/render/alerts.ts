@@ -198,7 +198,7 @@ function archiveBehindAlert(plan: WorkloadPlan, podSelector: string, onPrimary: 
   return {
     name: 'PostgresArchiveBehind',
     rule: 'recovery/provided',
-    severity: plan.promise.recoveryPointSeconds === undefined ? WARNING : CRITICAL,
+    severity: plan.guarantees.recoveryPointSeconds === undefined ? WARNING : CRITICAL,
     expression: `${waitedAtStart} > ${archived} and ${neverEmpty}${onPrimary}`,
     forSeconds: 60,
     summary: `The WAL archive of {{ $labels.pod }} is more than ${seconds} s behind. A restore would lose these writes.`,

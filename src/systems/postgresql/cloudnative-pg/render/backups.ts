@@ -2,7 +2,7 @@ import { archiveOwnerConfigMap, archiveOwnerVariables } from './archive-owner';
 import { BACKUP_CONNECTION } from './closed-start';
 import { API_VERSION } from './names';
 import { refuse } from '../../../../core/guarantees/message';
-import { IdentityPlan, ObjectStoreKind, ObjectStoreRequest, RestorePlan, WorkloadPlan } from '../../../../core/plan';
+import { CloudIdentity, ObjectStoreKind, ObjectStoreRequest, RestorePlan, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
 import { cronWithSeconds } from '../../../../core/props/cron';
 import { sortedJson } from '../../../../render/builtin/content-hash';
@@ -56,7 +56,7 @@ export function externalCluster(plan: WorkloadPlan, name: string, store: string,
 }
 
 /** Returns the cloud identity of the instances. @throws if the two stores need different ones */
-export function resolveCloudIdentity(path: string, { backup, restore, pair }: WorkloadPlan): IdentityPlan {
+export function resolveCloudIdentity(path: string, { backup, restore, pair }: WorkloadPlan): CloudIdentity {
   const [backupIdentity, restoreIdentity] = [backup?.store.identity, restore?.store.identity];
   if (backupIdentity && restoreIdentity && sortedJson(backupIdentity) !== sortedJson(restoreIdentity)) {
     refuse({

@@ -117,7 +117,7 @@ export function clusterResource(
       serviceAccountTemplate: identity.annotations && { metadata: { annotations: identity.annotations } },
       // By default a stopping primary waits three minutes for its sessions to end, and accepts no new ones meanwhile.
       smartShutdownTimeout: 0,
-      stopDelay: server.farewell!.graceSeconds,
+      stopDelay: server.termination!.gracePeriodSeconds,
       storage: storageField(plan, volume),
       superuserSecret: Lazy.any({ produce: () => secretReference(superuser()?.passwordSecret) }),
       walStorage: walVolume && storageField(plan, walVolume),
@@ -215,7 +215,7 @@ function synchronousReplication({ groups: [{ acknowledgedBy = 1 }] }: WorkloadPl
  */
 function placementFields(plan: WorkloadPlan, server: ComponentPlan): object {
   const { nodeSelector, tolerations } = podSpecAdditions(server.pod);
-  const requiresSeparateNodes = server.placement?.some((one) => one.over === Domain.HOST && one.hard);
+  const requiresSeparateNodes = server.placement?.some((one) => one.domain === Domain.HOST && one.required);
   // A Job fills each new volume, and so decides its zone. The spread constraint must count the pods of these Jobs too.
   const labelSelector: k8s.LabelSelector = {
     matchExpressions: [{ key: POOLER_LABEL, operator: 'DoesNotExist' }],

@@ -1,7 +1,7 @@
 import { cloudNativePgAlerts } from './alerts';
 import { instanceLabels } from './names';
 import { cloudNativePgDashboard } from './panels';
-import { ScrapeWay, WorkloadPlan } from '../../../../core/plan';
+import { ScrapeDiscovery, WorkloadPlan } from '../../../../core/plan';
 import { Manifest } from '../../../../render/builtin/manifest';
 import { alertRules } from '../../../../render/builtin/monitoring/alert-rules';
 import { dashboardConfigMap } from '../../../../render/builtin/monitoring/dashboard';
@@ -15,7 +15,7 @@ export function monitoringObjects(plan: WorkloadPlan): Manifest[] {
   const { monitoring } = plan;
   if (!monitoring) return [];
   return [
-    ...(monitoring.scrape.way === ScrapeWay.POD_MONITOR
+    ...(monitoring.scrape.discovery === ScrapeDiscovery.POD_MONITOR
       ? [podMonitorForSelector(plan, monitoring.scrape, monitoring.port, { matchLabels: instanceLabels(plan) })]
       : []),
     alertRules(plan, {

@@ -1,6 +1,6 @@
 import { posix } from 'path';
 import type * as k8s from '../../../../core/manifests/k8s';
-import { PodPlan } from '../../../../core/plan';
+import { PodOptions } from '../../../../core/plan';
 import { MountLimit, withSupportedMounts } from '../../../../render/builtin/volumes/pod-mounts';
 
 /**
@@ -22,7 +22,7 @@ export const MOUNT_LIMIT: MountLimit = {
 
 /** Renders the user's files and those of the library as the field `projectedVolumeTemplate`. */
 export function projectedVolume(
-  pod: PodPlan | undefined,
+  pod: PodOptions | undefined,
   ownSources: k8s.VolumeProjection[],
 ): k8s.ProjectedVolumeSource | undefined {
   const userSources = (withSupportedMounts(pod, MOUNT_LIMIT)?.mounts ?? []).map(

@@ -45,18 +45,18 @@ export function clusterNetworkPolicy(
       ingress: [
         rule(
           [clusterPods, { ...namespacePeer(operatorNamespace), ...pods(OPERATOR_LABELS) }],
-          PORT.number,
+          PORT.containerPort,
           STATUS_PORT,
         ),
         lazy(() =>
           rule(
             admittedTasks().map((task) => pods(selectorLabels(plan, task))),
-            PORT.number,
+            PORT.containerPort,
           ),
         ),
         ...(plan.monitoring ? [rule([namespacePeer(plan.monitoring.collectorNamespace)], METRICS_PORT_NUMBER)] : []),
         // Load balancers and nodes may replace the address of an external client, so no range can select it.
-        ...(plan.endpoints.some(({ exposure }) => exposure) ? [rule(undefined, PORT.number)] : []),
+        ...(plan.endpoints.some(({ exposure }) => exposure) ? [rule(undefined, PORT.containerPort)] : []),
       ],
       policyTypes: ['Ingress'],
     },

@@ -6,7 +6,7 @@ import type * as k8s from '../../../../core/manifests/k8s';
 import { PrincipalPlan, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
 import { helperPodOptions } from '../../../../core/platform/defaults';
-import { disruptionBudget } from '../../../../render/builtin/controllers/disruption-budget';
+import { podDisruptionBudget } from '../../../../render/builtin/controllers/pod-disruption-budget';
 import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
 import { partName } from '../../../../render/builtin/names';
 import { addedVariables } from '../../../../render/builtin/pods/environment';
@@ -55,9 +55,9 @@ export function poolerObjects(path: string, plan: WorkloadPlan, principals: () =
   const name = partName(plan, POOLER);
   const matchLabels = { [POOLER_LABEL]: name };
   const containerResources = () => withContainerLimits(plan.site, resourceRequirements(pooler.resources));
-  const budgets = plan.budgets
+  const pdbs = plan.pdbs
     .filter(({ components }) => components.includes(POOLER))
-    .map((budget) => disruptionBudget(path, plan, budget));
+    .map((pdb) => podDisruptionBudget(path, plan, pdb));
   return [
     {
       apiVersion: API_VERSION,
@@ -113,9 +113,9 @@ export function poolerObjects(path: string, plan: WorkloadPlan, principals: () =
         type: 'rw',
       },
     },
-    ...budgets.map((budget): k8s.PodDisruptionBudget => ({
-      ...budget,
-      spec: { ...budget.spec, selector: { matchLabels } },
+    ...pdbs.map((pdb): k8s.PodDisruptionBudget => ({
+      ...pdb,
+      spec: { ...pdb.spec, selector: { matchLabels } },
     })),
   ];
 }

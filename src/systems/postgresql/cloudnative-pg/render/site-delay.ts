@@ -20,8 +20,8 @@ export const SITE_QUERY = `site:
 `;
 
 /** Returns the alert of a replica site. `pods`: the selector of its instances. */
-export function siteBehindAlert({ pair, promise, backup }: WorkloadPlan, pods: string): Omit<AlertPlan, 'runbook'> {
-  const maxLagSeconds = promise.recoveryPointSeconds ?? backup!.losesSeconds;
+export function siteBehindAlert({ pair, guarantees, backup }: WorkloadPlan, pods: string): Omit<AlertPlan, 'runbook'> {
+  const maxLagSeconds = guarantees.recoveryPointSeconds ?? backup!.losesSeconds;
   const behind = `cnpg_site_behind_seconds${pods}`;
   return {
     name: 'PostgresSiteBehind',

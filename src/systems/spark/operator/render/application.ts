@@ -1,5 +1,5 @@
 import type * as k8s from '../../../../core/manifests/k8s';
-import { ComponentPlan, FinishPlan, PodFact, WorkloadPlan } from '../../../../core/plan';
+import { ComponentPlan, JobPlan, PodField, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
 import { effectiveCpuLimitMillis } from '../../../../core/platform/limits';
 import { MIB } from '../../../../core/props/bytes';
@@ -46,7 +46,7 @@ export function applicationSpec(
   driver: ComponentPlan,
   executor: ComponentPlan,
 ): ApplicationSpec {
-  const { settings = {}, program, image, finish } = driver;
+  const { settings = {}, program, image, job } = driver;
   const numericSetting = (key: string) =>
     settings[`spark.${key}`] === undefined ? undefined : Number(settings[`spark.${key}`]);
   const minExecutors = numericSetting('dynamicAllocation.minExecutors');
@@ -68,21 +68,21 @@ export function applicationSpec(
     mainApplicationFile: program!.archive,
     mainClass: program!.entry,
     mode: 'cluster',
-    restartPolicy: restartPolicy(finish),
+    restartPolicy: restartPolicy(job),
     sparkConf: Object.fromEntries(Object.entries(settings).filter(([key]) => !SETTINGS_WITH_FIELDS.test(key))),
     sparkVersion: plan.version,
     type: program!.entry === undefined ? 'Python' : 'Scala',
   };
 }
 
-/** Returns the field `restartPolicy`. A stream has no `finish`, and also starts again if its program returns. */
-function restartPolicy(finish?: FinishPlan): Fields {
+/** Returns the field `restartPolicy`. A stream has no `job`, and also starts again if its program returns. */
+function restartPolicy(finish?: JobPlan): Fields {
   const seconds = finish ? RETRY_SECONDS : STREAM_RETRY_SECONDS;
   const pauses = { onFailureRetryInterval: seconds, onSubmissionFailureRetryInterval: seconds };
   if (!finish) return { ...pauses, type: 'Always' };
-  const { attempts } = finish;
-  return attempts
-    ? { ...pauses, onFailureRetries: attempts, onSubmissionFailureRetries: attempts, type: 'OnFailure' }
+  const { backoffLimit } = finish;
+  return backoffLimit
+    ? { ...pauses, onFailureRetries: backoffLimit, onSubmissionFailureRetries: backoffLimit, type: 'OnFailure' }
     : { type: 'Never' };
 }
 
@@ -135,11 +135,11 @@ function sparkPodTemplate(path: string, plan: WorkloadPlan, component: Component
     pod,
     command,
     userWords: 0,
-    podVariables: undefined,
+    fieldRefs: undefined,
   });
   const [main, ...sidecars] = spec.containers;
-  const runVariables = Object.entries(component.podVariables ?? {})
-    .filter(([, fact]) => fact === PodFact.JOB)
+  const runVariables = Object.entries(component.fieldRefs ?? {})
+    .filter(([, fact]) => fact === PodField.JOB_NAME)
     .map(([name]) => fieldVariable(name, RUN_FIELD));
   return {
     metadata,

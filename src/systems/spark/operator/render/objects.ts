@@ -64,7 +64,7 @@ function applicationResource(
   executor: ComponentPlan,
   usesVolcano: boolean,
 ): Manifest {
-  const { schedule, suspended = driver.suspended } = driver.finish ?? {};
+  const { schedule, suspended = driver.suspended } = driver.job ?? {};
   const { labels, spec } = withQueue(path, plan, applicationSpec(path, plan, driver, executor), {
     driver,
     executor,

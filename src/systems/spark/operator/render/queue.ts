@@ -26,7 +26,7 @@ export function withQueue(
   return {
     labels,
     spec:
-      plan.queue.scheduler === VOLCANO_SCHEDULER
+      plan.queue.schedulerName === VOLCANO_SCHEDULER
         ? withVolcanoQueue(path, plan.queue.name, spec, pods)
         : withKueuePlacement(path, plan, spec, pods),
   };
@@ -96,7 +96,7 @@ function withKueuePlacement(
     const { nodeSelector, tolerations } = podSpecAdditions(pod);
     // this node selector is merged by key, so the labels of a flavor cause no conflict; a schedule is never admitted
     // itself
-    if (driver.finish?.schedule) return { nodeSelector, tolerations };
+    if (driver.job?.schedule) return { nodeSelector, tolerations };
     return { nodeSelector, tolerations: placementForFlavors(path, plan, { nodeSelector, tolerations }).tolerations };
   };
   return {

@@ -1,5 +1,5 @@
 import type * as k8s from '../../../../core/manifests/k8s';
-import { DoneWhen, RolePlan, WorkloadPlan } from '../../../../core/plan';
+import { SuccessPolicy, RolePlan, WorkloadPlan } from '../../../../core/plan';
 import { riskAnnotations } from '../../../../render/builtin/annotations/accepted-risks';
 import { componentFailureRules, failurePolicy } from '../../../../render/builtin/jobs/job';
 import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
@@ -38,11 +38,11 @@ export function jobSetSpec(
     containerName,
     labels,
     isSetByController,
-    deadlineSeconds = training.component.finish?.deadlineSeconds,
+    deadlineSeconds = training.component.job?.activeDeadlineSeconds,
   }: JobSetOptions = {},
 ): Record<string, unknown> {
   const {
-    component: { finish },
+    component: { job },
     ranks,
     maxRestarts,
   } = training;
@@ -78,7 +78,7 @@ export function jobSetSpec(
         template: {
           metadata: labels && { labels },
           spec: {
-            ...failurePolicy(path, role.name, name, { ...counting, attempts: 0 }),
+            ...failurePolicy(path, role.name, name, { ...counting, backoffLimit: 0 }),
             activeDeadlineSeconds: deadlineSeconds ?? undefined,
             completionMode: 'Indexed',
             completions: role.replicas,
@@ -90,7 +90,7 @@ export function jobSetSpec(
     }),
     // the other roles never end on their own
     successPolicy:
-      finish?.doneWhen === DoneWhen.FIRST
+      job?.successPolicy === SuccessPolicy.FIRST
         ? { operator: 'All', targetReplicatedJobs: [ranks.roles[0].name] }
         : { operator: 'All' },
   };
@@ -113,7 +113,7 @@ export function jobSet(path: string, plan: WorkloadPlan, operatorName: string): 
       apiVersion: 'jobset.x-k8s.io/v1alpha2',
       kind: 'JobSet',
       metadata: { ...baseMetadata, labels: { ...queueLabels(path, plan, JOB_SET.queueKind), ...baseMetadata.labels } },
-      spec: { ...jobSetSpec(path, plan, training), suspend: training.component.finish?.suspended || undefined },
+      spec: { ...jobSetSpec(path, plan, training), suspend: training.component.job?.suspended || undefined },
     }),
   ];
 }

@@ -24,7 +24,7 @@ const HASH_LENGTH = 10;
 export function trainJob(path: string, plan: WorkloadPlan, operatorName: string): Manifest[] {
   const training = resolveTraining(path, TRAIN_JOB, operatorName, plan);
   const {
-    component: { finish, replicas, name: componentName },
+    component: { job, replicas, name: componentName },
     ranks,
   } = training;
   checkJobSetNames(path, plan, training);
@@ -57,9 +57,9 @@ export function trainJob(path: string, plan: WorkloadPlan, operatorName: string)
         labels: { ...queueLabels(path, plan, TRAIN_JOB.queueKind), ...baseMetadata!.labels },
       },
       spec: {
-        activeDeadlineSeconds: finish?.deadlineSeconds,
+        activeDeadlineSeconds: job?.activeDeadlineSeconds,
         runtimeRef: { apiGroup: 'trainer.kubeflow.org', kind: 'TrainingRuntime', name: runtime },
-        suspend: finish?.suspended || undefined,
+        suspend: job?.suspended || undefined,
         trainer: { numNodes: replicas, numProcPerNode: ranks.processes ?? 1 },
       },
     },

@@ -18,10 +18,10 @@ export class VolcanoQueue implements IWorkQueue {
     checkOperatorUsable(this.volcano, path, namespaceName, site);
     return {
       name: this.name,
-      keptBy: this.volcano.operatorName,
+      controller: this.volcano.operatorName,
       startsTogether: true,
       kinds: [...[VOLCANO_JOB, TF_JOB, PYTORCH_JOB].map(({ queueKind }) => queueKind), SPARK_QUEUE_KIND],
-      scheduler: VOLCANO_SCHEDULER,
+      schedulerName: VOLCANO_SCHEDULER,
     };
   }
 

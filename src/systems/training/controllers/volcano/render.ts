@@ -1,5 +1,5 @@
 import type * as k8s from '../../../../core/manifests/k8s';
-import { DoneWhen, RolePlan, WorkloadPlan } from '../../../../core/plan';
+import { SuccessPolicy, RolePlan, WorkloadPlan } from '../../../../core/plan';
 import { VOLCANO_SCHEDULER } from '../../../../operators/queues';
 import { riskAnnotations } from '../../../../render/builtin/annotations/accepted-risks';
 import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
@@ -48,7 +48,7 @@ export function volcanoJob(path: string, plan: WorkloadPlan, operatorName: strin
         minAvailable: component.replicas,
         plugins: { svc: ['--publish-not-ready-addresses=true', '--disable-network-policy=true'] },
         policies: failurePolicies(training),
-        queue: plan.queue?.scheduler === VOLCANO_SCHEDULER ? plan.queue.name : undefined,
+        queue: plan.queue?.schedulerName === VOLCANO_SCHEDULER ? plan.queue.name : undefined,
         schedulerName: VOLCANO_SCHEDULER,
         tasks: ranks.roles.map((role, roleIndex) => taskSpec(path, plan, training, role, roleIndex)),
       },
@@ -60,8 +60,8 @@ export function volcanoJob(path: string, plan: WorkloadPlan, operatorName: strin
  * Returns the policies that end a job on a fatal exit code, and restart all pods if one is lost, because the others
  * would wait for it forever. The first matching policy applies.
  */
-function failurePolicies({ component: { finish }, maxRestarts }: Training): object[] {
-  const codes = [...new Set(finish?.fatalExitCodes ?? [])].sort((a, b) => a - b);
+function failurePolicies({ component: { job }, maxRestarts }: Training): object[] {
+  const codes = [...new Set(job?.fatalExitCodes ?? [])].sort((a, b) => a - b);
   return [
     ...codes.map((exitCode) => ({ action: 'TerminateJob', exitCode })),
     { action: maxRestarts === 0 ? 'TerminateJob' : 'RestartJob', events: ['PodFailed', 'PodEvicted'] },
@@ -80,7 +80,7 @@ function taskSpec(path: string, plan: WorkloadPlan, training: Training, role: Ro
     environment,
     indexField: INDEX_FIELD_PATH,
   });
-  const isChief = roleIndex === 0 && training.component.finish?.doneWhen === DoneWhen.FIRST;
+  const isChief = roleIndex === 0 && training.component.job?.successPolicy === SuccessPolicy.FIRST;
   return {
     maxRetry: TASK_RETRIES,
     minAvailable: role.replicas,

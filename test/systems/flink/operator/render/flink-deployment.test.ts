@@ -232,28 +232,28 @@ test('autoscaling becomes settings of the autoscaler', () => {
 });
 
 describe('the disruption budget', () => {
-  const budgets = (...all: Parameters<typeof rendered>) =>
+  const pdbs = (...all: Parameters<typeof rendered>) =>
     rendered(...all)
       .filter(({ kind }) => kind === 'PodDisruptionBudget')
       .map(({ metadata: { name }, spec: { minAvailable, maxUnavailable } }) => [name, minAvailable, maxUnavailable]);
 
   test('has minAvailable for workers that the JobManager creates, because its Deployment owns them', () => {
-    expect(budgets()).toEqual([
+    expect(pdbs()).toEqual([
       ['fraud-leader', 1, undefined],
       ['fraud-worker', 2, undefined],
     ]);
   });
 
   test('has maxUnavailable for workers in standalone mode, because they have a separate Deployment', () => {
-    expect(budgets({}, { version: FlinkVersion.of('1.20.1') }, { standalone: true })).toEqual([
+    expect(pdbs({}, { version: FlinkVersion.of('1.20.1') }, { standalone: true })).toEqual([
       ['fraud-leader', 1, undefined],
       ['fraud-worker', undefined, 1],
     ]);
   });
 
   test('is omitted for autoscaled workers that the JobManager creates, because it would block drains when there are fewer workers', () => {
-    expect(budgets({}, {}, { autoscaling: {} })).toEqual([['fraud-leader', 1, undefined]]);
-    expect(budgets({}, { version: FlinkVersion.of('1.20.1') }, { standalone: true, autoscaling: {} })).toContainEqual([
+    expect(pdbs({}, {}, { autoscaling: {} })).toEqual([['fraud-leader', 1, undefined]]);
+    expect(pdbs({}, { version: FlinkVersion.of('1.20.1') }, { standalone: true, autoscaling: {} })).toContainEqual([
       'fraud-worker',
       undefined,
       1,
@@ -264,7 +264,7 @@ describe('the disruption budget', () => {
     expect(deployment({}, { workers: 5 }).flinkConfiguration).toMatchObject({
       'slotmanager.redundant-taskmanager-num': '2',
     });
-    expect(budgets({}, { workers: 5 })).toContainEqual(['fraud-worker', 4, undefined]);
+    expect(pdbs({}, { workers: 5 })).toContainEqual(['fraud-worker', 4, undefined]);
     expect(deployment().flinkConfiguration).not.toHaveProperty(['slotmanager.redundant-taskmanager-num']);
   });
 });

@@ -59,7 +59,7 @@ test('instances must run on different nodes, and the limit for zones also counts
   );
 });
 
-test('a single instance has no budget, which would block drains, and restarts in place', () => {
+test('a single instance has no PDB, which would block drains, and restarts in place', () => {
   expect([specOf(SINGLE), specOf()]).toMatchObject([
     { enablePDB: false, primaryUpdateMethod: 'restart' },
     { enablePDB: true, primaryUpdateMethod: 'switchover' },
@@ -196,7 +196,7 @@ describe('backups', () => {
   });
 });
 
-test("the pooler has a budget for its pods, and the user's settings replace the defaults", () => {
+test("the pooler has a PDB for its pods, and the user's settings replace the defaults", () => {
   const { find } = operated({ pooler: { config: { server_login_retry: '9' } } });
   expect(find('PodDisruptionBudget').spec).toMatchObject({
     maxUnavailable: 1,

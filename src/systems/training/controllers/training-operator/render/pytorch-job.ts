@@ -60,9 +60,9 @@ export function pyTorchJob(
       },
       spec: {
         elasticPolicy: elastic && {
-          maxReplicas: elastic.most,
+          maxReplicas: elastic.maxReplicas,
           maxRestarts: elastic.restarts,
-          minReplicas: elastic.fewest,
+          minReplicas: elastic.minReplicas,
           rdzvBackend: 'c10d',
           rdzvId: plan.name,
         },

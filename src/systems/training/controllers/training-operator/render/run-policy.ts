@@ -11,25 +11,25 @@ import { Training } from '../../resolve-training';
  */
 export function runPolicy(path: string, plan: WorkloadPlan, training: Training, gangScheduling: boolean): object {
   const {
-    component: { finish },
+    component: { job },
     ranks,
     maxRestarts,
   } = training;
   const { queue } = plan;
-  const byVolcano = queue?.scheduler === VOLCANO_SCHEDULER;
+  const byVolcano = queue?.schedulerName === VOLCANO_SCHEDULER;
   if (byVolcano && !gangScheduling) {
     refuse({
       path,
       what: 'queue',
-      got: `${queue!.name}, a queue of ${queue!.keptBy}, for a training-operator without volcano: true`,
+      got: `${queue!.name}, a queue of ${queue!.controller}, for a training-operator without volcano: true`,
       expected: 'a training-operator that creates PodGroups, because it runs with --gang-scheduler-name=volcano',
       change: 'write volcano: true where the operator is declared, if it runs with this option',
     });
   }
-  const attempts = finish?.attempts ?? maxRestarts;
-  const minPods = ranks.elastic?.fewest ?? training.component.replicas;
+  const attempts = job?.backoffLimit ?? maxRestarts;
+  const minPods = ranks.elastic?.minReplicas ?? training.component.replicas;
   return {
-    activeDeadlineSeconds: finish?.deadlineSeconds,
+    activeDeadlineSeconds: job?.activeDeadlineSeconds,
     backoffLimit: attempts === 0 ? 0 : attempts + 1,
     // Pods that still run when the job is done or has failed are deleted, because they would keep their devices. The
     // others are kept with their logs.
@@ -37,7 +37,7 @@ export function runPolicy(path: string, plan: WorkloadPlan, training: Training, 
     schedulingPolicy: gangScheduling
       ? { minAvailable: minPods, queue: byVolcano ? queue!.name : undefined }
       : undefined,
-    suspend: finish?.suspended || undefined,
+    suspend: job?.suspended || undefined,
   };
 }
 
@@ -46,6 +46,6 @@ export function runPolicy(path: string, plan: WorkloadPlan, training: Training, 
  * timer is a FakeWorkQueue: pkg/controller.v1/pytorch/pytorchjob_controller.go at the tag v1.9.4. A job that hangs
  * changes nothing, until the kubelet stops one of its pods.
  */
-export function withDeadline({ component: { finish } }: Training, template: k8s.PodTemplateSpec): k8s.PodTemplateSpec {
-  return { ...template, spec: { ...template.spec, activeDeadlineSeconds: finish?.deadlineSeconds } };
+export function withDeadline({ component: { job } }: Training, template: k8s.PodTemplateSpec): k8s.PodTemplateSpec {
+  return { ...template, spec: { ...template.spec, activeDeadlineSeconds: job?.activeDeadlineSeconds } };
 }

@@ -1,6 +1,6 @@
 import { runPolicy, withDeadline } from './run-policy';
 import { refuse } from '../../../../../core/guarantees/message';
-import { DoneWhen, RolePlan, WorkloadPlan } from '../../../../../core/plan';
+import { SuccessPolicy, RolePlan, WorkloadPlan } from '../../../../../core/plan';
 import { riskAnnotations } from '../../../../../render/builtin/annotations/accepted-risks';
 import { Manifest, objectMetadata } from '../../../../../render/builtin/manifest';
 import { withFlavors } from '../../../../../render/queue-flavors';
@@ -23,7 +23,7 @@ export function tfJob(path: string, plan: WorkloadPlan, operatorName: string, ga
   const { component, ranks } = training;
   const longest = ranks.roles.reduce((a, b) => (b.name.length > a.name.length ? b : a));
   checkDerivedNameLength(path, plan, 'pod', (jobName) => `${jobName}-${longest.name}-${longest.replicas - 1}`);
-  const endsWithChief = component.finish?.doneWhen === DoneWhen.FIRST;
+  const endsWithChief = component.job?.successPolicy === SuccessPolicy.FIRST;
   const baseMetadata = objectMetadata(plan, plan.name, component.name, riskAnnotations(plan));
   return [
     ...supportingObjects(path, plan, training),

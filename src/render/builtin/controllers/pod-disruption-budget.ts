@@ -1,23 +1,23 @@
 import { refuse } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
-import { BudgetPlan, ComponentLife, ComponentPlan, WorkloadPlan } from '../../../core/plan';
+import { PdbPlan, ComponentKind, ComponentPlan, WorkloadPlan } from '../../../core/plan';
 import { objectMetadata } from '../manifest';
 import { partName, componentsSelector } from '../names';
 
 /** Whether the owner of a component's pods has a number of replicas that the eviction API can read. A Job has none. */
-export function hasScalableOwner({ life }: ComponentPlan): boolean {
-  return life !== ComponentLife.RUN_TO_COMPLETION;
+export function hasScalableOwner({ kind }: ComponentPlan): boolean {
+  return kind !== ComponentKind.JOB;
 }
 
 /** Renders a PodDisruptionBudget, which limits evictions such as node drains. Rolling updates ignore it. */
-export function disruptionBudget(
+export function podDisruptionBudget(
   path: string,
   plan: WorkloadPlan,
-  budget: BudgetPlan,
+  pdb: PdbPlan,
   isScalable = hasScalableOwner,
 ): k8s.PodDisruptionBudget {
-  const what = `PDB of ${budget.components.join(', ') || 'nothing'}`;
-  const components = budget.components.map(
+  const what = `PDB of ${pdb.components.join(', ') || 'nothing'}`;
+  const components = pdb.components.map(
     (name) =>
       plan.components.find((component) => component.name === name) ??
       refuse({
@@ -29,11 +29,11 @@ export function disruptionBudget(
       }),
   );
   const pods = components.reduce((sum, component) => sum + component.replicas, 0);
-  if (pods === 0 || !Number.isInteger(budget.maxUnavailable) || budget.maxUnavailable < 1) {
+  if (pods === 0 || !Number.isInteger(pdb.maxUnavailable) || pdb.maxUnavailable < 1) {
     refuse({
       path,
       what,
-      got: `${budget.maxUnavailable} of ${pods} pods`,
+      got: `${pdb.maxUnavailable} of ${pods} pods`,
       expected: 'components, and a maxUnavailable of 1 or more, because 0 blocks every node drain',
       change: 'set maxUnavailable: 1',
     });
@@ -45,26 +45,26 @@ export function disruptionBudget(
     kind: 'PodDisruptionBudget',
     metadata: objectMetadata(
       plan,
-      partName(plan, budget.components[0]),
-      budget.components.length === 1 ? budget.components[0] : undefined,
+      partName(plan, pdb.components[0]),
+      pdb.components.length === 1 ? pdb.components[0] : undefined,
     ),
     spec: {
-      maxUnavailable: scalable ? budget.maxUnavailable : undefined,
-      minAvailable: scalable ? undefined : Math.max(0, pods - budget.maxUnavailable),
-      selector: componentsSelector(plan, budget.components),
-      unhealthyPodEvictionPolicy: budget.evictsUnready ? 'AlwaysAllow' : undefined,
+      maxUnavailable: scalable ? pdb.maxUnavailable : undefined,
+      minAvailable: scalable ? undefined : Math.max(0, pods - pdb.maxUnavailable),
+      selector: componentsSelector(plan, pdb.components),
+      unhealthyPodEvictionPolicy: pdb.evictsUnhealthyPods ? 'AlwaysAllow' : undefined,
     },
   };
 }
 
 /** @throws if a component is in two PDBs, because its pods could not be evicted */
-export function checkBudgets(path: string, plan: WorkloadPlan): void {
-  const componentNames = plan.budgets.flatMap((budget) => budget.components);
+export function checkPdbs(path: string, plan: WorkloadPlan): void {
+  const componentNames = plan.pdbs.flatMap((pdb) => pdb.components);
   const duplicate = componentNames.find((name, at) => componentNames.indexOf(name) !== at);
   if (duplicate !== undefined) {
     refuse({
       path,
-      what: 'budgets',
+      what: 'pdbs',
       got: `component ${duplicate} in two PDBs`,
       expected: 'each component in at most one',
       change: 'remove it from one of them',

@@ -1,7 +1,7 @@
 /**
  * An address of the pod that responds over plain HTTP. Status codes from 200 to 399 count as success.
  */
-export interface HttpCheckPlan {
+export interface HttpGetPlan {
   /** Name of the component's port. */
   readonly port: string;
   /** The path, `/readyz`. */
@@ -11,42 +11,42 @@ export interface HttpCheckPlan {
 /**
  * A readiness or liveness probe.
  */
-export interface CheckPlan {
+export interface ProbePlan {
   /** The command and its arguments. Exit code 0 counts as success. Empty with `http`. */
   readonly command: string[];
   /**
    * An HTTP request that is sent instead of running a command.
    * @default - none: the command is run
    */
-  readonly http?: HttpCheckPlan;
+  readonly httpGet?: HttpGetPlan;
   /** Seconds between two runs. */
-  readonly everySeconds: number;
+  readonly periodSeconds: number;
   /** Seconds after which a run counts as failed. The command ends before this time. */
   readonly timeoutSeconds: number;
   /**
    * Number of failed runs in a row after which the probe fails.
    * @default 3
    */
-  readonly failures?: number;
+  readonly failureThreshold?: number;
   /**
    * Liveness probes only: seconds after which a container that has failed the probe is killed. A frozen process does
    * not react to the stop signal.
    * @default - the pod's termination grace period
    */
-  readonly graceSeconds?: number;
+  readonly terminationGracePeriodSeconds?: number;
 }
 
 /**
  * How a pod is stopped: the preStop hook and the termination grace period.
  */
-export interface FarewellPlan {
+export interface TerminationPlan {
   /**
    * The command of the preStop hook, which runs before the stop signal and within the grace period.
    * @default - no hook
    */
-  readonly command?: string[];
+  readonly preStop?: string[];
   /** The longest time that the command takes, in seconds. 0 without a command. */
-  readonly waitSeconds: number;
+  readonly preStopSeconds: number;
   /** The longest time that the system takes to shut down after the signal, in seconds. */
   readonly stopSeconds: number;
   /**
@@ -55,5 +55,5 @@ export interface FarewellPlan {
    */
   readonly killedAfterSeconds?: number;
   /** The termination grace period in seconds: at least `waitSeconds` + `stopSeconds`. */
-  readonly graceSeconds: number;
+  readonly gracePeriodSeconds: number;
 }

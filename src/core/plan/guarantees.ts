@@ -4,7 +4,7 @@ import { Delivery } from './flow';
 /**
  * The guarantees of a workload, with all defaults filled in.
  */
-export interface PromisePlan {
+export interface GuaranteeFacts {
   /** The largest failure during which the workload keeps serving. */
   readonly survives: Failure;
   /** Whether that failure loses no acknowledged write. */
@@ -31,7 +31,7 @@ export interface PromisePlan {
 /**
  * A rule that may be violated, with the reason.
  */
-export interface AcceptedRiskPlan {
+export interface AcceptedRisk {
   /** The rule's id, `storage/durable`. */
   readonly rule: string;
   /** The reason that the user gives. */

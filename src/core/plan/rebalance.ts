@@ -1,7 +1,7 @@
 /**
  * The speed of a rebalance, which moves data between members after members were added or removed.
  */
-export interface SpreadPlan {
+export interface RebalancePlan {
   /** Bytes per second that each member sends and receives. */
   readonly bytesPerSecond: number;
   /**

@@ -1,9 +1,9 @@
 import { AfterPlan } from './after';
 
 /**
- * When run-to-completion work is done.
+ * When a Job is done.
  */
-export enum DoneWhen {
+export enum SuccessPolicy {
   /** Every index succeeded. */
   ALL = 'all',
   /** Index 0 succeeded. The other pods are stopped. */
@@ -12,7 +12,7 @@ export enum DoneWhen {
   ANY = 'any',
 }
 
-/** The schedule on which run-to-completion work is repeated. */
+/** The schedule on which a Job is repeated. */
 export interface SchedulePlan {
   /** Five cron fields, such as `0 3 * * *`. */
   readonly cron: string;
@@ -27,7 +27,7 @@ export interface SchedulePlan {
    * Seconds after its time at which a run that could not start is skipped.
    * @default - it starts however late
    */
-  readonly lateSeconds?: number;
+  readonly startingDeadlineSeconds?: number;
 }
 
 /**
@@ -42,21 +42,21 @@ export interface StallPlan {
 }
 
 /**
- * When run-to-completion work counts as done or failed.
+ * When a Job counts as done or failed.
  */
-export interface FinishPlan {
+export interface JobPlan {
   /** When it is done. */
-  readonly doneWhen: DoneWhen;
+  readonly successPolicy: SuccessPolicy;
   /**
    * Number of retries of failed pods, over all indexes.
    * @default 6
    */
-  readonly attempts?: number;
+  readonly backoffLimit?: number;
   /**
    * Seconds after which the work is stopped and counts as failed.
    * @default - no limit
    */
-  readonly deadlineSeconds?: number;
+  readonly activeDeadlineSeconds?: number;
   /**
    * Exit codes after which the work fails immediately, because another attempt can't succeed.
    * @default - none
@@ -89,7 +89,7 @@ export interface FinishPlan {
    * Otherwise, a new pod replaces the failed one, after pauses that grow until a pod succeeds.
    * @default false
    */
-  readonly inPlace?: boolean;
+  readonly restartsOnFailure?: boolean;
   /**
    * Whether the work is suspended: no pods are created, and running pods are stopped.
    * @default false

@@ -1,12 +1,12 @@
-import { CheckPlan } from './check';
-import { SecretMountPlan, SecretVariablePlan } from './volume';
+import { ProbePlan } from './probe';
+import { SecretMountPlan, SecretVariable } from './volume';
 
 /**
  * A process that runs in each pod of a component, for work that only the member itself can do, such as a repair with a
  * local tool. It is a further container with the volumes and environment of the main one, and reaches the server at
  * localhost. It must not exit, because the pod is not Ready until Kubernetes has restarted it.
  */
-export interface CompanionPlan {
+export interface SidecarPlan {
   /** The container's name, such as `repair`. */
   readonly name: string;
   /** The command and its arguments. */
@@ -33,20 +33,20 @@ export interface CompanionPlan {
    * Readiness probe. While it fails, the whole pod is not Ready.
    * @default - the container is ready as soon as it runs
    */
-  readonly gate?: CheckPlan;
+  readonly readinessProbe?: ProbePlan;
   /**
    * Liveness probe. If it fails, this container is restarted.
    * @default - none: the container is restarted only if its process ends
    */
-  readonly alive?: CheckPlan;
+  readonly livenessProbe?: ProbePlan;
 }
 
 /**
- * The Secrets of a companion that shares no volume and no variable with the main container.
+ * The Secrets of a sidecar that shares no volume and no variable with the main container.
  */
 export interface IsolationPlan {
   /** Secrets that are mounted as files. The names of their volumes must be unique in the pod. */
   readonly secrets: SecretMountPlan[];
   /** Environment variables with values from Secrets. */
-  readonly secretVariables: SecretVariablePlan[];
+  readonly secretVariables: SecretVariable[];
 }
