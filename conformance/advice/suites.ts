@@ -1,6 +1,6 @@
 // The suite that follows the advice of `survives`.
 import { installKafka, KAFKA_VERSION } from './kafka-programs';
-import { SYSTEMS } from '../../src/cli/model/systems';
+import { SYSTEMS } from '../../src/catalogue/systems';
 import { installRedis, REDIS_VERSION } from '../grant-histories/valkey';
 import { DATABASE_VERSIONS, installDatabases } from '../harness/local-servers';
 import { Suite } from '../harness/suite';

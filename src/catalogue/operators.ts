@@ -33,3 +33,6 @@ export const OPERATOR_CATALOGUE: CatalogueEntry[] = [
   KUEUE,
   VOLCANO,
 ];
+
+/** The operators that can be vendored. The others don't publish their manifests as files. */
+export const VENDORABLE_OPERATORS = OPERATOR_CATALOGUE.filter(({ sources }) => sources[0].manifestsUrl !== undefined);

@@ -1,6 +1,6 @@
-import { judgePatchDowngrade, PATCH_DOWNGRADES } from '../../src/catalogue/patch-downgrades';
+import { SOFTWARE, SYSTEMS } from '../../src/catalogue/systems';
+import { judgePatchDowngrade } from '../../src/catalogue/upgrades';
 import { compareManifests } from '../../src/cli/check/compare';
-import { SYSTEMS } from '../../src/cli/model/systems';
 import { object, statefulSet, template } from '../cli/check/objects';
 
 type Manifest = (version: string) => any;
@@ -178,7 +178,7 @@ describe('a lower patch version', () => {
 
   test('has a row for the software of each known image', () => {
     const software = SYSTEMS.flatMap(({ engine, data }) => data.families.map((family) => family.software ?? engine));
-    expect(Object.keys(PATCH_DOWNGRADES).sort()).toEqual([...new Set(software)].sort());
+    expect([...SOFTWARE.keys()].sort()).toEqual([...new Set(software)].sort());
   });
 });
 

@@ -4,9 +4,8 @@ import { tmpdir } from 'os';
 import { dirname, join } from 'path';
 import { stringify } from 'yaml';
 import { ours } from './check/objects';
-import { NEWEST_RELEASES } from '../../src/catalogue/newest-releases';
 import { COMMAND_NAMES, run } from '../../src/cli/main';
-import { VENDORABLE_OPERATORS } from '../../src/cli/vendor/cli';
+import { STRIMZI } from '../../src/systems/kafka/strimzi/release';
 import { loadedSources } from '../build/loaded-sources';
 
 const REPOSITORY = join(__dirname, '..', '..');
@@ -52,10 +51,8 @@ test.each(['--help', '-h', 'help'])(
   },
 );
 
-test('the help of vendor has the newest checked release of each operator', () => {
-  expect(NEWEST_RELEASES).toEqual(
-    VENDORABLE_OPERATORS.map(({ name, checkedVersions }) => `${name}@${checkedVersions.at(-1)}`),
-  );
+test('the help of vendor has the newest checked release of each operator', async () => {
+  expect((await run(['vendor', '--help'])).out).toContain(`Operators: strimzi@${STRIMZI.checkedVersions.at(-1)}, `);
 });
 
 test('--version prints the version of the package', async () => {

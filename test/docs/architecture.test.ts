@@ -68,7 +68,7 @@ test("no system imports another, except that Kafka's operators run ZooKeeper too
   const imported = IMPORTS.filter(
     ([file, other]) => systemOf(file) && systemOf(other) && systemOf(file) !== systemOf(other),
   ).map(([file, other]) => `${systemOf(file)} ${other}`);
-  expect([...new Set(imported)]).toEqual(['kafka systems/others/zookeeper/model.ts']);
+  expect([...new Set(imported)]).toEqual(['kafka systems/others/zookeeper.ts']);
 });
 
 test('no subfolder imports itself through other subfolders', () => {

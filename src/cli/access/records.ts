@@ -2,6 +2,7 @@
  * Reads the records of rights from manifests, and finds the clusters and workloads that lack one.
  */
 
+import { CONSTRUCTS, findConstructOf } from '../../catalogue/systems';
 import {
   ACCESS_RECORD_FORMAT,
   ACCESS_RECORD_LABEL,
@@ -17,7 +18,7 @@ import { asMaps, at, Fields, isMap } from '../../core/manifests/value';
 import { isLibraryObject } from '../../render/builtin/library-objects';
 import { INSTANCE_LABEL, NAME_LABEL } from '../../render/builtin/names';
 import { readExternalSystem } from '../command/external';
-import { findShape, findShapeOf, isSupporting } from '../status/constructs';
+import { isSupporting } from '../status/constructs';
 
 /** A cluster, a job or another workload that has a record, or needs one. */
 export interface Subject {
@@ -40,7 +41,7 @@ export function isAccessRecord(object: KubeObject): boolean {
 
 /** Returns the name of a system for the output. */
 export function systemTitle(system: string): string {
-  return findShape(system)?.title ?? system;
+  return CONSTRUCTS.get(system)?.title ?? system;
 }
 
 /** Returns the subjects of manifests that are applied together, by keys that are the same in other manifests. */
@@ -100,7 +101,7 @@ function recordKey(part: KubeObject): string {
  */
 function needsRecord(object: KubeObject): boolean {
   if (object.kind === 'StatefulSet' || readExternalSystem(object)) return true;
-  const shape = findShapeOf(object);
+  const shape = findConstructOf(object);
   if (shape === undefined || objectNameOf(object).namespace === undefined) return false;
   if (shape.type === 'data') return object.kind === shape.resource;
   return !isSupporting(object) && !object.apiVersion.startsWith('monitoring.coreos.com/');

@@ -6,6 +6,7 @@ import { chargeIfKnown, Charge, chargesOfPods, priceCharges, PricedCharges } fro
 import { SECONDS_PER_MONTH } from './options';
 import { Cloud, Rate, ManagedService } from './prices/prices';
 import { crossZoneCopies, Traffic } from './traffic';
+import { SOFTWARE } from '../../catalogue/systems';
 import { DataFacts, CostItem, sum, sumOfKnown } from '../../support/cost/model';
 
 export interface ManagedCost {
@@ -25,9 +26,6 @@ interface SelfHostedCost {
   readonly backups: readonly Charge[];
   readonly zones: number;
 }
-
-/** A managed database fails over with one standby. On Kubernetes a safe failover takes a third instance. */
-const ENGINES_WITH_STANDBY = ['postgresql', 'mysql', 'mariadb'];
 
 /**
  * Returns the cost as a managed service. Undefined if the cloud has no price for such a service, or if requests or
@@ -49,7 +47,7 @@ export function estimateManagedCost(
     return undefined;
   }
   const members = sum(data.members.map(({ replicas }) => replicas));
-  const instances = ENGINES_WITH_STANDBY.includes(data.engine) && members > 2 ? members - 1 : members;
+  const instances = SOFTWARE.get(data.engine)?.hasManagedStandby && members > 2 ? members - 1 : members;
   const serviceCost = priceCharges(chargesOfService(data, service, instances / members), service.rates, 'month');
 
   const crossZone = crossZoneCopies(data, zones);

@@ -4,6 +4,7 @@
  */
 
 import { UsageFacts } from './options';
+import { SOFTWARE } from '../../catalogue/systems';
 import { DataFacts, CostGap } from '../../support/cost/model';
 
 export interface Traffic {
@@ -18,7 +19,7 @@ export interface Traffic {
  * reads of a database.
  */
 export function isEventLog({ engine }: DataFacts): boolean {
-  return engine === 'kafka' || engine === 'redpanda';
+  return SOFTWARE.get(engine)?.isEventLog === true;
 }
 
 /** Returns the number of copies that are in another zone than the first. */

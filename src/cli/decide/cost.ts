@@ -60,7 +60,7 @@ function exampleItems({ name, system, given }: DecisionSubject): CostItem[] {
   const members = [
     { ...uncountedPods(), replicas, cores, memory, volumes: [{ sizeGib: replicas * disk, isShared: false }] },
   ];
-  const copies = ['kafka', 'cassandra'].includes(system.id) ? Math.min(replicas, DEFAULT_COPIES) : replicas;
+  const copies = system.isPartitioned ? Math.min(replicas, DEFAULT_COPIES) : replicas;
   const summary = `${formatCount(replicas, 'instance')} with ${cores} cores, ${memory} GiB of memory and a disk of ${disk} GiB${replicas > 1 ? ' each' : ''}`;
   return [
     { name, summary, period: 'month', pods: members, data: { engine: system.id, members, copies, hasBackups: false } },

@@ -1,43 +1,18 @@
 import { joinWithConjunction } from './questions';
+import { SUPPORTED_SYSTEMS } from '../../catalogue/systems';
 import { formatMessage } from '../../core/guarantees/message';
 import { nearestWord } from '../../core/guarantees/nearest';
 import { UsageError, throwUsageError } from '../../core/manifests/read/usage-error';
+import { Skill } from '../../core/props/decision';
 import { SystemProfile } from '../../support/decide/profile';
-import { CASSANDRA_PROFILE } from '../../systems/cassandra/commands/profile';
-import { FLINK_PROFILE } from '../../systems/flink/commands/profile';
-import { KAFKA_PROFILE } from '../../systems/kafka/commands/profile';
-import { KAFKA_STREAMS_PROFILE } from '../../systems/kafka-streams/commands/profile';
-import { POSTGRESQL_PROFILE } from '../../systems/postgresql/commands/profile';
-import { SPARK_PROFILE, SPARK_STREAMING_PROFILE } from '../../systems/spark/commands/profile';
-import { FRAMEWORKS } from '../../systems/training/commands/profile';
-import { VALKEY_PROFILE } from '../../systems/valkey/commands/profile';
 
-/** All systems that the library runs. A new one needs a file and a line here. */
-export const SYSTEM_PROFILES: readonly SystemProfile[] = [
-  KAFKA_PROFILE,
-  POSTGRESQL_PROFILE,
-  VALKEY_PROFILE,
-  CASSANDRA_PROFILE,
-  FLINK_PROFILE,
-  KAFKA_STREAMS_PROFILE,
-  SPARK_STREAMING_PROFILE,
-  SPARK_PROFILE,
-  ...FRAMEWORKS,
-];
+/** The systems that the library runs. Kafka is first, as in the help. */
+export const SYSTEM_PROFILES = SUPPORTED_SYSTEMS.flatMap(({ profiles = [] }) => profiles).sort(
+  (a, b) => Number(b.skill === Skill.KAFKA) - Number(a.skill === Skill.KAFKA),
+);
 
-/** Well-known systems without a table of operations, each with the operator that a table would describe. */
-export const UNSUPPORTED_SYSTEMS: readonly {
-  readonly names: readonly string[];
-  readonly title: string;
-  readonly operator: string;
-}[] = [
-  { names: ['mongodb', 'mongo'], title: 'MongoDB', operator: 'the operators of MongoDB and Percona' },
-  { names: ['elasticsearch', 'elastic'], title: 'Elasticsearch', operator: 'Elastic Cloud on Kubernetes' },
-  { names: ['opensearch'], title: 'OpenSearch', operator: 'the OpenSearch operator' },
-  { names: ['mysql'], title: 'MySQL', operator: 'the operators of Oracle and Percona' },
-  { names: ['rabbitmq'], title: 'RabbitMQ', operator: 'the RabbitMQ cluster operator' },
-  { names: ['clickhouse'], title: 'ClickHouse', operator: 'the operator of Altinity' },
-];
+/** Well-known systems without a table of operations. */
+export const UNSUPPORTED_SYSTEMS = SUPPORTED_SYSTEMS.flatMap(({ withoutProfile = [] }) => withoutProfile);
 
 /** The largest share of a name's letters that a typing error changes. */
 const MAX_TYPO_SHARE = 0.4;

@@ -1,6 +1,6 @@
 import { RELEASE_KINDS } from './read/not-judged';
 import { Report } from './report';
-import { SYSTEMS } from './systems';
+import { SYSTEMS } from '../../catalogue/systems';
 import { formatMessage } from '../../core/guarantees/message';
 import { formatCount } from '../../core/guarantees/words';
 import { groupKindOf, KubeObject } from '../../core/manifests/kube-object';

@@ -2,7 +2,7 @@
  * Fits a judgement to the version of its system.
  */
 
-import { SYSTEM_FEATURES } from './versions/features';
+import { SERVERS } from '../../catalogue/systems';
 import { isLibraryObject } from '../../render/builtin/library-objects';
 import { System } from '../../support/model/system';
 import { DecidingField, Judgement } from '../../support/model/verdict';
@@ -10,8 +10,7 @@ import { compareToLimit, Feature, isInRange, VersionRange } from '../../support/
 
 /** Synthesis has checked the version of a construct. */
 function featuresOf({ family, objects }: System): readonly Feature[] {
-  const isKnown = Object.hasOwn(SYSTEM_FEATURES, family) && !isLibraryObject(objects[0]);
-  return isKnown ? (SYSTEM_FEATURES[family].features ?? []) : [];
+  return isLibraryObject(objects[0]) ? [] : (SERVERS.get(family)?.features.features ?? []);
 }
 
 function versionFor({ program }: Feature, system: System): string | undefined {
@@ -25,7 +24,7 @@ function isLacking(feature: Feature, system: System, range: VersionRange = featu
 
 /** `RabbitMQ 4.0.5 or later`. */
 function describeRange({ program, since, until }: Feature, { family }: System): string {
-  const title = program ?? SYSTEM_FEATURES[family].title;
+  const title = program ?? SERVERS.get(family)!.model.title;
   return since === undefined ? `${title} before ${until}` : `${title} ${since} or later`;
 }
 
@@ -88,4 +87,10 @@ function isSettingOf({ path, value }: DecidingField, { name, program }: Feature)
   const normalize = (text: string) => text.toLowerCase().replace(/[_-]/g, '.');
   const isField = program !== undefined && !path.includes(' ');
   return value !== undefined && !isField && normalize(path).endsWith(normalize(name));
+}
+
+/** Returns the version with which the features are compared: for a fork, that of the original. */
+export function originalVersion(family: string, software: string, version?: string): string | undefined {
+  if (software === family) return version;
+  return SERVERS.get(family)?.features.forks?.[software]?.(version);
 }

@@ -13,6 +13,7 @@ import {
 } from './finding';
 import { initAndMainContainers, CRD_KIND, namespaceOf, RequiredPodSet, ManifestRequirements } from './requirements';
 import { OPERATOR_CATALOGUE } from '../../catalogue/operators';
+import { CONSTRUCTS } from '../../catalogue/systems';
 import { formatCount } from '../../core/guarantees/words';
 import { isStandardKind } from '../../core/manifests/kinds';
 import { groupKindOf, KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
@@ -40,16 +41,12 @@ function jobSpecOf({ source }: RequiredPodSet): unknown {
   return at(source, 'spec', 'jobTemplate', 'spec') ?? source.spec;
 }
 
-/**
- * Whether the pods read the zone label from their own metadata. Cassandra's script does so without a `fieldRef`, unless
- * it may read its node.
- */
+/** Whether the pods read the zone label from their own metadata. */
 function readsZoneOfPod({ spec, labels }: RequiredPodSet): boolean {
   const variables = initAndMainContainers(spec).flatMap(({ env }) => asMaps(env));
-  const hasVariable = (name: string) => variables.some((variable) => variable.name === name);
   return (
     variables.some((variable) => String(at(variable, 'valueFrom', 'fieldRef', 'fieldPath')).includes(ZONE_LABEL)) ||
-    (labels[NAME_LABEL] === 'cassandra' && hasVariable('ZONE_LABEL') && !hasVariable('READS_NODE'))
+    CONSTRUCTS.get(labels[NAME_LABEL])?.readsZoneOfPod?.(variables.map(({ name }) => name)) === true
   );
 }
 

@@ -5,6 +5,7 @@
 import { UnreadResource } from './report';
 import { NORMAL_SCALE_UP_REASONS } from './scale-up';
 import { ClusterView, isOurs } from './view';
+import { OPERATORS } from '../../catalogue/systems';
 import { groupKindOf, KubeObject } from '../../core/manifests/kube-object';
 import { at, asMaps } from '../../core/manifests/value';
 import { KNOWN_HEALTH } from '../../gitops/known-health';
@@ -20,7 +21,6 @@ import {
   servedVersions,
   valueOrUndefined,
 } from '../cluster/lists';
-import { OPERATORS } from '../model/operators';
 
 const REQUIRED_RESOURCES = [
   lists.PODS,

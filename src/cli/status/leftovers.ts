@@ -2,11 +2,12 @@
  * Tells a construct that has lost its workloads from the objects that an uninstall leaves.
  */
 
-import { componentOf, findShapeOf, isHeadlessService, isSetupJob, isSupporting } from './constructs';
+import { componentOf, isHeadlessService, isSetupJob, isSupporting } from './constructs';
 import type { ObjectGroup } from './groups';
 import { Leftovers } from './report';
 import { ClusterView, isOurs, namespaceOf } from './view';
 import { jobState } from './workloads';
+import { findConstructOf } from '../../catalogue/systems';
 import { KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
 import { at } from '../../core/manifests/value';
 import { INSTANCE_LABEL, NAME_LABEL } from '../../render/builtin/names';
@@ -17,7 +18,7 @@ const STARTER = 'wait';
 /** Whether an object runs the servers or the work of its construct, and not a task such as a backup. */
 export function isMainWorkload(object: KubeObject): boolean {
   if (object.apiVersion === 'apps/v1') return true;
-  const shape = findShapeOf(object);
+  const shape = findConstructOf(object);
   if (isSupporting(object) || shape?.type === 'data') return false;
   if (object.apiVersion !== 'batch/v1') return true;
   if (!shape) return object.kind === 'Job' && !isSetupJob(object);
@@ -31,7 +32,7 @@ export function isMainWorkload(object: KubeObject): boolean {
  * objects of the last declaration.
  */
 function isSignOfInstall(object: KubeObject): boolean {
-  const shape = findShapeOf(object);
+  const shape = findConstructOf(object);
   if (shape?.type === 'batch') return false;
   switch (object.kind) {
     case 'Service':
@@ -43,7 +44,7 @@ function isSignOfInstall(object: KubeObject): boolean {
     case 'ServiceAccount':
       return shape?.components?.[componentOf(object) ?? ''] !== undefined;
     default:
-      return ['PodDisruptionBudget', 'KafkaNodePool', 'KRaftController'].includes(object.kind);
+      return ['PodDisruptionBudget', ...Object.values(shape?.componentKinds ?? {})].includes(object.kind);
   }
 }
 
@@ -57,7 +58,7 @@ export function isMemberClaim(object: KubeObject): boolean {
   if (object.kind !== 'PersistentVolumeClaim') return false;
   const component = componentOf(object) ?? '';
   const workload = `-${labelOf(object, INSTANCE_LABEL)}-${component}`;
-  const isOfMember = findShapeOf(object)?.components?.[component] === 'StatefulSet';
+  const isOfMember = findConstructOf(object)?.components?.[component] === 'StatefulSet';
   return isOfMember && objectNameOf(object).name.replace(/-\d+$/, '').endsWith(workload);
 }
 
@@ -67,14 +68,15 @@ const LISTED_KINDS = ['PersistentVolumeClaim', 'Job', 'CronJob'];
 /** Supporting objects alone are no leftovers of a cluster, because the namespace of its clients may have some. */
 function isWorthListing({ objects }: ObjectGroup): boolean {
   return objects.some(
-    (object) => LISTED_KINDS.includes(object.kind) || !isSupporting(object) || findShapeOf(object)?.type === 'batch',
+    (object) =>
+      LISTED_KINDS.includes(object.kind) || !isSupporting(object) || findConstructOf(object)?.type === 'batch',
   );
 }
 
 /** Whether a group has the objects that all runs of a job share, and one of these runs exists. */
 function servesRun({ name, namespace, objects: [first] }: ObjectGroup, installed: readonly ObjectGroup[]): boolean {
   return (
-    findShapeOf(first)?.type === 'batch' &&
+    findConstructOf(first)?.type === 'batch' &&
     installed.some((run) => run.namespace === namespace && run.name.startsWith(`${name}-`))
   );
 }
@@ -97,7 +99,7 @@ export function listLeftovers(
     .map(({ name, objects }) => ({
       name,
       namespace: namespaceOf(objects[0]),
-      title: findShapeOf(objects[0])?.title ?? String(labelOf(objects[0], NAME_LABEL)),
+      title: findConstructOf(objects[0])?.title ?? String(labelOf(objects[0], NAME_LABEL)),
       objects: objects
         .filter(({ kind }) => kind !== 'Pod')
         .sort((a, b) => listingOrder(a) - listingOrder(b))

@@ -3,7 +3,9 @@
  */
 
 import { StatusEntry, LogSource, StatusProblem } from './report';
+import { SUPPORTED_SYSTEMS } from '../../catalogue/systems';
 import { hideSecrets } from '../../core/secrets/hide-secrets';
+import { LogError } from '../../support/system-support';
 import { formatShellCommand, Kubectl } from '../cluster/kubectl';
 import { valueOrUndefined } from '../cluster/lists';
 
@@ -21,137 +23,38 @@ const SCRIPT_MESSAGE =
 const WAITING_MESSAGE = /^waiting[: ]/;
 const ERROR_MESSAGE = /\b(ERROR|FATAL|PANIC|CRITICAL)\b|\b[Ee]rror: |Failed to |Exception: /;
 
-interface KnownError {
-  readonly pattern: RegExp;
-  /** Whether only the last line counts, because the error is a wait that later lines have ended. */
-  readonly isWait?: boolean;
-  /** The line to print. @default - the line with the error */
-  readonly evidence?: RegExp;
-  readonly text: string;
-  nextStep(entry: StatusEntry): string;
-}
-
-const RUN_JOB_AGAIN = 'if the Job has failed, delete it and apply again';
-const USE_DIRECT_ADDRESS = 'write the direct address of the server as admin.host and admin.port, and apply';
-
-/** The obstacles of PostgreSQL's Jobs, in the words of their scripts, the server and PgBouncer. */
-const POSTGRES_JOB_ERRORS: readonly KnownError[] = [
-  {
-    pattern: /^refused: the server does not accept the administrator's/m,
-    text: "the server refuses the administrator's password",
-    nextStep: () => `correct the Secret of admin; ${RUN_JOB_AGAIN}`,
-  },
-  {
-    pattern: /^psql: error: .*authentication failed/m,
-    text: 'the server refuses its password',
-    nextStep: () => 'correct the Secret of its login',
-  },
-  {
-    pattern: /^refused: the administrator can't connect to admin\.database/m,
-    text: 'its first database is missing or closed',
-    nextStep: () => 'write a database that exists as admin.database, and apply',
-  },
-  {
-    pattern: /^refused: the server's certificate does not name/m,
-    text: "the server's certificate is for another host",
-    nextStep: () => 'write a name from the certificate as host or admin.host, and apply',
-  },
-  {
-    pattern: /the Job does not run in transaction mode/,
-    text: 'it connects through a pooler in transaction mode',
-    nextStep: () => USE_DIRECT_ADDRESS,
-  },
-  {
-    pattern: /^gave up after \d+ s: the server does not answer/m,
-    text: 'the server does not answer',
-    nextStep: () => `check its address, its firewall and the egress rules; ${RUN_JOB_AGAIN}`,
-  },
-  {
-    pattern: /not allowed in statement pooling mode|no such database: /,
-    text: 'a pooler refuses it',
-    nextStep: () => USE_DIRECT_ADDRESS,
-  },
-  {
-    pattern: /^gave up after \d+ s: the lock of the setup Jobs/m,
-    text: 'another session holds the lock of the setup Jobs',
-    nextStep: () => `if no other setup Job runs, end that session with pg_terminate_backend(); ${RUN_JOB_AGAIN}`,
-  },
-  {
-    pattern: /^waiting: the lock of the setup Jobs/,
-    isWait: true,
-    text: 'another session holds the lock of the setup Jobs',
-    nextStep: () => 'wait; if no other setup Job runs, end that session with pg_terminate_backend()',
-  },
-  {
-    // a later error is the cause of a later failure
-    pattern: /^psql:.*canceling statement due to lock timeout(?![^]*ERROR)/m,
-    evidence: /^blocked: /,
-    text: 'another session holds a lock that it needs',
-    nextStep: () => `wait for that transaction, or end it with pg_terminate_backend(); ${RUN_JOB_AGAIN}`,
-  },
-  {
-    pattern: /ERROR: +.* is locked by /,
-    text: 'another session holds a lock that it needs',
-    nextStep: () => `wait for that transaction, or end it with pg_terminate_backend(); ${RUN_JOB_AGAIN}`,
-  },
-  {
-    pattern: /^refused: nothing was changed/m,
-    text: 'the server has obstacles',
-    nextStep: () => `remove each obstacle that its log lists; ${RUN_JOB_AGAIN}`,
-  },
-  {
-    pattern: /ERROR: +the server has refused the /,
-    evidence: /WARNING: +the .* is unchanged/,
-    text: 'the server refuses a setting, a limit, a group or the schema of an extension',
-    nextStep: () => `correct that option, or run the statement of its log; ${RUN_JOB_AGAIN}`,
-  },
-  {
-    pattern: /\.(database|init)\.sql:\d+: ERROR/,
-    text: 'the SQL for a database fails',
-    nextStep: () => 'correct its initSql or extensions, and apply',
-  },
-  {
-    pattern: /^warning: a pooler in transaction mode/,
-    isWait: true,
-    text: 'it connects through a pooler in transaction mode',
-    nextStep: () => USE_DIRECT_ADDRESS,
-  },
-];
-
-const KNOWN_ERRORS: readonly KnownError[] = [
-  {
-    pattern: /No space left on device|less than \d+ MiB free/,
-    text: 'its volume is full',
-    nextStep: ({ volumeRunbook }) => (volumeRunbook ? `see ${volumeRunbook}` : 'enlarge its PVC'),
-  },
+const KNOWN_ERRORS: readonly LogError[] = [
   {
     pattern: /SignatureDoesNotMatch|InvalidAccessKeyId/,
     text: 'the object store refuses its key',
-    nextStep: () => "correct the keys in the Secret of the store's secretName, and delete the pod",
+    nextStep: "correct the keys in the Secret of the store's secretName, and delete the pod",
   },
-  { pattern: /AccessDenied/, text: 'the object store denies access', nextStep: () => 'see docs/buckets.md' },
+  { pattern: /AccessDenied/, text: 'the object store denies access', nextStep: 'see docs/buckets.md' },
   {
     // the answer to a HEAD request has no body, and so no error code
     pattern: /StatusCode: 403/,
     text: 'the object store refuses its key, or denies access',
-    nextStep: () => "correct the keys in the Secret of the store's secretName, or see docs/buckets.md",
+    nextStep: "correct the keys in the Secret of the store's secretName, or see docs/buckets.md",
   },
   {
     pattern: /NoSuchBucket/,
     text: 'the bucket does not exist',
-    nextStep: () =>
+    nextStep:
       'correct the bucket of the store; create it only if it never had data, because an empty one restores nothing',
   },
-  { pattern: /OutOfMemoryError/, text: 'Java runs out of memory', nextStep: () => 'raise resources.memory' },
-  ...POSTGRES_JOB_ERRORS,
+  { pattern: /OutOfMemoryError/, text: 'Java runs out of memory', nextStep: 'raise resources.memory' },
+  ...SUPPORTED_SYSTEMS.flatMap(({ logErrors = [] }) => logErrors),
 ];
 
-function finishedSearchErrors({ repeatSearch }: StatusEntry): KnownError[] {
+function fullVolumeError({ volumeRunbook }: StatusEntry): LogError {
+  const nextStep = volumeRunbook ? `see ${volumeRunbook}` : 'enlarge its PVC';
+  return { pattern: /No space left on device|less than \d+ MiB free/, text: 'its volume is full', nextStep };
+}
+
+function finishedSearchErrors({ repeatSearch }: StatusEntry): LogError[] {
   if (repeatSearch === undefined) return [];
   const text = 'it waits for the Job that searches for backups, which has completed';
-  return [
-    { pattern: /-backup-<hash> has (not )?looked for backups/, isWait: true, text, nextStep: () => repeatSearch },
-  ];
+  return [{ pattern: /-backup-<hash> has (not )?looked for backups/, isWait: true, text, nextStep: repeatSearch }];
 }
 
 function logsArguments({ namespace, pod, container, previous }: LogSource): string[] {
@@ -178,7 +81,7 @@ export async function withLogs(kubectl: Kubectl, entries: readonly StatusEntry[]
 
 function withLogDiagnosis(entry: StatusEntry, problem: StatusProblem, log: string = ''): StatusProblem {
   const lastLine = log.trimEnd().split('\n').at(-1)!;
-  const known = [...finishedSearchErrors(entry), ...KNOWN_ERRORS].find(({ pattern, isWait }) =>
+  const known = [...finishedSearchErrors(entry), fullVolumeError(entry), ...KNOWN_ERRORS].find(({ pattern, isWait }) =>
     pattern.test(isWait ? lastLine : log),
   );
   const error = known?.evidence ?? known?.pattern ?? ERROR_MESSAGE;
@@ -188,7 +91,7 @@ function withLogDiagnosis(entry: StatusEntry, problem: StatusProblem, log: strin
     ...problem,
     lastWords,
     text: `${problem.text}: ${known.text}`,
-    next: known.nextStep(entry),
+    next: known.nextStep,
     isSymptom: false,
   };
 }

@@ -2,15 +2,17 @@
  * Reports the objects of a construct that the cluster lacks. An object of a kind that can't be listed is not missing.
  */
 
-import { componentOf, ConstructShape, findShapeOf, isHeadlessService, isSupporting } from './constructs';
+import { componentOf, isHeadlessService, isSupporting } from './constructs';
 import type { ObjectGroup } from './groups';
 import { isMainWorkload } from './leftovers';
 import { Need, readNeeds } from './needs';
 import { StatusProblem } from './report';
 import { findFinishedCreators, rerunJobsStep } from './secrets';
 import { ClusterView, isOurs } from './view';
+import { findConstructOf } from '../../catalogue/systems';
 import { KubeObject, objectNameOf } from '../../core/manifests/kube-object';
 import { groupByKeys } from '../../core/manifests/lookups';
+import { ConstructSupport } from '../../support/system-support';
 import { findSecretCreators } from '../model/read/created-secrets';
 import { isPodReady } from '../model/read/running';
 
@@ -45,7 +47,7 @@ function needProblems(need: Need, view: ClusterView): StatusProblem[] {
 function missingWorkloadProblems(group: ObjectGroup, view: ClusterView): StatusProblem[] {
   const ours = group.objects.filter(isOurs);
   if (ours.length === 0 || group.externalMarker || !view.isComplete) return [];
-  const shape = findShapeOf(ours[0]);
+  const shape = findConstructOf(ours[0]);
   const problem = (subject: string, component?: string): StatusProblem => {
     // `kubectl delete --cascade=orphan` leaves the pods
     const hasPods = ours.some(
@@ -71,7 +73,7 @@ function missingWorkloadProblems(group: ObjectGroup, view: ClusterView): StatusP
   );
 }
 
-function describeMainResource({ name, objects }: ObjectGroup, shape?: ConstructShape): string {
+function describeMainResource({ name, objects }: ObjectGroup, shape?: ConstructSupport): string {
   if (objects.some(({ kind }) => kind === 'KRaftController')) return `the Kafka ${name}-broker`;
   const [[component, kind] = []] = Object.entries(shape?.components ?? {});
   const candidates = [shape?.resource && `the ${shape.resource} ${name}`, kind && `the ${kind} ${name}-${component}`];
@@ -82,7 +84,7 @@ function describeMainResource({ name, objects }: ObjectGroup, shape?: ConstructS
 function findMissingComponents(
   { name, system }: ObjectGroup,
   ours: readonly KubeObject[],
-  shape?: ConstructShape,
+  shape?: ConstructSupport,
 ): string[] {
   // a move to an operator may leave the Services
   const withService = (ours.some(({ kind }) => kind === shape?.resource) ? [] : ours)
@@ -90,18 +92,12 @@ function findMissingComponents(
     .flatMap((service) => componentOf(service) ?? []);
   const present = ours.filter((object) => !isSupporting(object)).map(componentOf);
   // a member may have both roles, and the resource of an operator has no component
-  const isKafka = system?.family === 'kafka';
   const lacksRole = (role: string) => !system?.pools.some((pool) => pool.role.includes(role));
-  const roles = isKafka ? Object.keys(shape?.components ?? {}).filter(lacksRole) : [];
+  const roles = system && shape?.componentKinds ? Object.keys(shape.components ?? {}).filter(lacksRole) : [];
   return [...new Set([...withService, ...roles])].filter((component) => !present.includes(component));
 }
 
-const KINDS_OF_KAFKA_OPERATORS: Readonly<Record<string, string>> = {
-  'kafka.strimzi.io': 'KafkaNodePool',
-  'platform.confluent.io': 'KRaftController',
-};
-
-function kindOfComponent(component: string, { system }: ObjectGroup, shape?: ConstructShape): string {
+function kindOfComponent(component: string, { system }: ObjectGroup, shape?: ConstructSupport): string {
   const [operator] = system?.objects[0].apiVersion.split('/') ?? [];
-  return KINDS_OF_KAFKA_OPERATORS[operator] ?? shape?.components?.[component] ?? 'workload';
+  return shape?.componentKinds?.[operator] ?? shape?.components?.[component] ?? 'workload';
 }

@@ -2,13 +2,14 @@
  * Derives the objects that a construct needs from those that it has. The cluster has no list of the declared objects.
  */
 
-import { componentOf, findShapeOf, isFlinkJobManager, isHeadlessService, isSupporting } from './constructs';
+import { componentOf, isHeadlessService, isSupporting } from './constructs';
 import type { ObjectGroup } from './groups';
 import { State } from './report';
 import { CERTIFICATE, runsToCompletion } from './resources';
 import { currentJobs, findBackupQuestion } from './tasks';
 import { ClusterView, isOurs, namespaceOf } from './view';
 import { desiredReplicas, jobState } from './workloads';
+import { findConstructOf, isLastingJob, RESOURCES } from '../../catalogue/systems';
 import { EXISTING_LABEL } from '../../core/manifests/existing';
 import { annotationOf, groupKindOf, KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
 import { groupByKeys, memoize } from '../../core/manifests/lookups';
@@ -102,7 +103,7 @@ function findConstruct(name: string, referrer: KubeObject, { inventory }: Cluste
 
 function serviceNeeds({ name }: ObjectGroup, workloads: readonly KubeObject[], ours: readonly KubeObject[]): Need[] {
   const [witness] = workloads;
-  const shape = findShapeOf(witness);
+  const shape = findConstructOf(witness);
   const needs: Need[] = [];
   if (shape?.serviceSuffix !== undefined) {
     const state = shape.type === 'data' ? 'down' : 'at-risk';
@@ -121,7 +122,7 @@ function serviceNeeds({ name }: ObjectGroup, workloads: readonly KubeObject[], o
 /** Returns the Service that gives the pods of a built-in workload their names. */
 function headlessServiceNeeds({ name: construct }: ObjectGroup, witness: KubeObject): Need[] {
   if (!isOurs(witness) || !isBuiltIn(witness)) return [];
-  const shape = findShapeOf(witness);
+  const shape = findConstructOf(witness);
   const component = componentOf(witness) ?? '';
   const name =
     at(witness, 'spec', 'serviceName') ??
@@ -162,7 +163,7 @@ const readRequiredReferences = memoize((object: KubeObject) =>
 /** Whether Kubernetes or a pod creates a ConfigMap while the workload starts. */
 function isCreatedAtStart(name: string, workload: KubeObject): boolean {
   const awaited = annotationOf(workload, WAITS_FOR_ANNOTATION)?.split(' ') ?? [];
-  return ['kube-root-ca.crt', ...awaited].includes(name) || (isFlinkJobManager(workload) && /-savepoint-/.test(name));
+  return ['kube-root-ca.crt', ...awaited].includes(name) || (isLastingJob(workload) && /-savepoint-/.test(name));
 }
 
 /** Whether the Secrets Store CSI driver may create Secrets for a workload, which exist only while a pod runs. */
@@ -263,14 +264,6 @@ function findClientPolicies(cluster: string, referrer: KubeObject, { inventory }
   return policies.filter((policy) => !isOurs(policy) && objectNameOf(policy).name.startsWith(`${cluster}-`));
 }
 
-/** The suffixes of the NetworkPolicies that this library writes for the pods of an operator's resource. */
-const POLICIES_BY_RESOURCE: Readonly<Record<string, readonly string[]>> = {
-  'flink.apache.org/FlinkDeployment': ['-leader', '-worker'],
-  'k8ssandra.io/K8ssandraCluster': [''],
-  'platform.confluent.io/Kafka': [''],
-  'postgresql.cnpg.io/Cluster': [''],
-};
-
 /**
  * Returns the NetworkPolicies of the components with ports. A construct without any NetworkPolicy needs none, because
  * some pipelines remove them all.
@@ -278,7 +271,7 @@ const POLICIES_BY_RESOURCE: Readonly<Record<string, readonly string[]>> = {
 function policyNeeds({ name, objects }: ObjectGroup, witness: KubeObject, view: ClusterView): Need[] {
   const suffix = `-${componentOf(witness)}`;
   const hasPorts = isHeadlessService(witness) && objectNameOf(witness).name === name + suffix && witness.spec.ports;
-  const suffixes = hasPorts ? [suffix] : POLICIES_BY_RESOURCE[groupKindOf(witness)];
+  const suffixes = hasPorts ? [suffix] : RESOURCES.get(groupKindOf(witness))?.policySuffixes;
   if (!suffixes) return [];
   const hasPolicies =
     objects.some(({ kind }) => kind === 'NetworkPolicy') || findClientPolicies(name, witness, view).length > 0;

@@ -2,7 +2,7 @@
  * The state of everything but the data systems in the cluster: existing systems, streams, jobs, and applications.
  */
 
-import { componentOf, findShape, findShapeOf, isFlinkJobManager, isSetupJob } from './constructs';
+import { componentOf, isSetupJob } from './constructs';
 import { ObjectGroup } from './groups';
 import { killedContainerProblems } from './memory';
 import { missingObjectProblems } from './missing';
@@ -13,6 +13,7 @@ import { commonFindings } from './system';
 import { currentJobs, scheduleProblems } from './tasks';
 import { isOurs, newestFirst, ClusterView } from './view';
 import { jobState, readyPodCount, desiredReplicas, workloadProblems } from './workloads';
+import { CONSTRUCTS, findConstructOf, isLastingJob } from '../../catalogue/systems';
 import { ExistingMarker } from '../../core/manifests/existing';
 import { annotationOf, KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
 import { SUSPENDED_ANNOTATION } from '../../render/builtin/annotations/member-state';
@@ -21,7 +22,7 @@ import { hasEnded, isBeingDeleted, resourceHealth } from '../../support/model/re
 import { isPodReady } from '../model/read/running';
 
 function titleOf(system: string): string {
-  return findShape(system)?.title ?? system;
+  return CONSTRUCTS.get(system)?.title ?? system;
 }
 
 /** Returns the entry for a system outside of the cluster. Only the Jobs that this library runs for it are judged. */
@@ -57,13 +58,13 @@ export function lacksServers({ system, externalMarker, objects }: ObjectGroup): 
   if (system || externalMarker || objects.some((one) => one.kind === 'StatefulSet' && desiredReplicas(one) > 0)) {
     return false;
   }
-  return isOurs(objects[0]) && findShapeOf(objects[0])?.type === 'data';
+  return isOurs(objects[0]) && findConstructOf(objects[0])?.type === 'data';
 }
 
 /** Returns the entry for such a system. It is never healthy, whatever its Jobs have done. */
 export function serverlessEntry(group: ObjectGroup, view: ClusterView): StatusEntry {
   const { name, namespace, objects } = group;
-  const { title, components = {} } = findShapeOf(objects[0])!;
+  const { title, components = {} } = findConstructOf(objects[0])!;
   const { problems } = mergeFindings(
     missingFindings(group, view),
     podFindings(group, view),
@@ -114,7 +115,7 @@ export function workEntry(group: ObjectGroup, view: ClusterView): StatusEntry {
     state: isStopped || hasFailed ? 'down' : worstState(problems.map(({ state }) => state)),
     summary: [...new Set(summary)],
     problems,
-    isRunning: runs.some((run) => runState(run) === 'running' && !isFlinkJobManager(run)),
+    isRunning: runs.some((run) => runState(run) === 'running' && !isLastingJob(run)),
   };
 }
 
@@ -185,5 +186,5 @@ function findScaledToZeroProblems(workload: KubeObject): StatusProblem[] | undef
 function unreadyPodProblems(pod: KubeObject, view: ClusterView): StatusProblem[] {
   if (hasEnded(pod) || isBeingDeleted(pod) || isPodReady(pod, view.inventory)) return [];
   const cause = diagnosePod(pod, view);
-  return cause.isStarting && !isFlinkJobManager(pod) ? [] : [objectProblem(pod, cause)];
+  return cause.isStarting && !isLastingJob(pod) ? [] : [objectProblem(pod, cause)];
 }

@@ -7,10 +7,10 @@ import { findCertificateCause } from './resources';
 import { findScaleUp } from './scale-up';
 import { findFinishedCreators, rerunJobsStep } from './secrets';
 import { createdAt, isOurs, MINUTE, namespaceOf, ClusterView } from './view';
-import { KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
+import { findConstructOf } from '../../catalogue/systems';
+import { KubeObject, objectNameOf } from '../../core/manifests/kube-object';
 import { permittedLabelValues } from '../../core/manifests/node-selection';
 import { at, Fields, asMaps } from '../../core/manifests/value';
-import { NAME_LABEL } from '../../render/builtin/names';
 import { findCondition, isBeingDeleted, isNodeLost, isConditionTrue } from '../../support/model/read/health';
 import { isZoneKey } from '../../support/model/read/selectors';
 import { formatShortList } from '../../support/model/words';
@@ -18,9 +18,6 @@ import { NODES, STORAGE_CLASSES } from '../cluster/lists';
 import { findSecretCreator } from '../model/read/created-secrets';
 import { findNodeOfPod } from '../model/read/running';
 import { selectableZones, zonesOfNodes } from '../model/read/zones';
-
-/** The systems whose containers run only servers and scripts that this library has chosen. */
-const SYSTEMS_WITH_SAFE_LOGS = ['postgresql', 'kafka', 'valkey', 'cassandra'];
 
 /** The time for which a crash counts as recent. The longest pause of the kubelet between two starts is five minutes. */
 const RECENT_CRASH_SECONDS = 6 * MINUTE;
@@ -68,7 +65,8 @@ export function logSource(pod: KubeObject, container: Fields | undefined, previo
     pod: objectNameOf(pod).name,
     container: String(container?.name),
     previous,
-    isSafeToPrint: isOurs(pod) && SYSTEMS_WITH_SAFE_LOGS.includes(labelOf(pod, NAME_LABEL) ?? ''),
+    // the containers of a cluster run only servers and scripts that this library has chosen
+    isSafeToPrint: isOurs(pod) && findConstructOf(pod)?.type === 'data',
   };
 }
 

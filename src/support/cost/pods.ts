@@ -3,7 +3,7 @@
  * Source: https://kubernetes.io/docs/concepts/workloads/pods/sidecar-containers/#resource-sharing-within-containers
  */
 
-import { CostGap, PodUsage, sum, sumOfKnown, VolumeUsage } from './model';
+import { CostGap, Period, PodUsage, sum, sumOfKnown, VolumeUsage } from './model';
 import { findNominalClaimGap } from './nominal-claims';
 import { KubeObject } from '../../core/manifests/kube-object';
 import { permittedLabelValues } from '../../core/manifests/node-selection';
@@ -190,3 +190,14 @@ function missingRequestGaps(pod: Fields, resource: string, kind: 'cores' | 'memo
 export function normalizeAcceleratorModel(name: string | undefined): string | undefined {
   return name && (Object.keys(MODELS).find((model) => MODELS[model].test(name)) ?? name.toLowerCase());
 }
+
+export interface WorkloadUsage {
+  readonly period: Period;
+  readonly pods: readonly PodUsage[];
+}
+
+/** A pattern of groups and kinds, and the function that reads the pods of such an object. */
+export type UsageReader = readonly [RegExp, (object: KubeObject, inventory: Inventory) => WorkloadUsage];
+
+export const monthlyUsage = (...pods: PodUsage[]): WorkloadUsage => ({ period: 'month', pods });
+export const hourlyUsage = (...pods: PodUsage[]): WorkloadUsage => ({ period: 'hour', pods });

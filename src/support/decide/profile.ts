@@ -73,6 +73,8 @@ export interface SystemProfile {
   readonly defaultDataRole?: DataRole;
   /** Whether it acknowledges writes before they are copied, whatever the settings are. */
   readonly replicatesAsynchronously?: boolean;
+  /** Whether each member has only a part of the data. */
+  readonly isPartitioned?: boolean;
   /** The shortest time that a restore takes. */
   readonly minRestoreSeconds?: number;
   /** The answer in place of a managed service, if there is none for this system. */

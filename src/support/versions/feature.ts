@@ -30,9 +30,11 @@ export interface Feature extends VersionRange {
   readonly source: string;
 }
 
+/**
+ * The versions that have each setting on which a verdict rests, and each command and option of the advice. A test fails
+ * for one that is missing.
+ */
 export interface SystemFeatures {
-  /** The name of the system to which the versions belong. */
-  readonly title: string;
   /** Returns, for other software of the family, the version of the original with the same features. */
   readonly forks?: Readonly<Record<string, (version?: string) => string | undefined>>;
   readonly features?: readonly Feature[];

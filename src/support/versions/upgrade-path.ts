@@ -103,3 +103,13 @@ function describeDowngrade(path: UpgradePath, from: Series, to: Series): Omit<Up
     impossible: true,
   };
 }
+
+/** Returns the series after this one. `lastMinors` has the last minor version of each completed major version. */
+export function nextSeries([major, minor]: Series, lastMinors: Record<number, number>, firstMinor = 0): Series {
+  return minor >= lastMinors[major] ? [major + 1, firstMinor] : [major, minor + 1];
+}
+
+/** Returns the first of the listed series that is newer than `from`. */
+export function firstAfter(from: Series, list: readonly Series[]): Series | undefined {
+  return list.find((series) => compareSeries(series, from) > 0);
+}

@@ -17,12 +17,13 @@ import {
 } from '../../support/model/operator-pools';
 import { DataVolume } from '../../support/model/read/storage';
 import { Pool, poolsWithRole } from '../../support/model/system';
+import { SystemSupport } from '../../support/system-support';
 
 /**
  * Percona's operators for MongoDB and MySQL. By default a component has a required anti-affinity by node, and a budget
  * for one eviction.
  */
-export const PERCONA: OperatorDefinition = {
+const PERCONA: OperatorDefinition = {
   kinds: [
     'psmdb.percona.com/PerconaServerMongoDB',
     'pxc.percona.com/PerconaXtraDBCluster',
@@ -199,3 +200,30 @@ function readDataVolume(spec: SpecField): DataVolume {
     ? spec.at('persistentVolumeClaim').claimVolume()
     : spec.volume();
 }
+
+export const PERCONA_SUPPORT: SystemSupport = {
+  operators: [PERCONA],
+  resources: {
+    'ps.percona.com/PerconaServerMySQL': {
+      settings: { engine: 'mysql', config: 'mysql.configuration' },
+      versions: [{ path: 'spec.mysql.image' }],
+      // https://docs.percona.com/percona-operator-for-mysql/1.2.0/limitations.html
+      procedures: [
+        {
+          clause: /^set mysql\.clusterType/,
+          steps: ({ clause }) => ({
+            settings: ['set pause: true, and wait until the pods have stopped', clause, 'set pause: false'],
+          }),
+        },
+      ],
+    },
+    'psmdb.percona.com/PerconaServerMongoDB': {
+      settings: { engine: 'mongodb', config: 'replsets.*.configuration' },
+      versions: [{ path: 'spec.image' }],
+    },
+    'pxc.percona.com/PerconaXtraDBCluster': {
+      settings: { engine: 'mysql', config: 'pxc.configuration' },
+      versions: [{ path: 'spec.pxc.image' }],
+    },
+  },
+};

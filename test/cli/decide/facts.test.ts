@@ -9,7 +9,8 @@ import { SYSTEM_PROFILES } from '../../../src/cli/decide/systems';
 import { DataRole } from '../../../src/core/props/decision';
 import { testedVersionsOf } from '../../../src/operators/vendor/entry';
 import { isService } from '../../../src/support/decide/profile';
-import { Project, STRIMZI_PROJECT, VOLCANO_PROJECT } from '../../../src/support/decide/projects';
+import { Project, VOLCANO_PROJECT } from '../../../src/support/decide/projects';
+import { STRIMZI_PROJECT } from '../../../src/systems/kafka/commands/profile';
 import { fragments } from '../../docs/fragments';
 
 const MECHANISMS = SYSTEM_PROFILES.flatMap((system) =>

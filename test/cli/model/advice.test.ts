@@ -2,12 +2,9 @@ import { followAll } from './advice';
 import { CASES, ROWS, SITUATIONS } from './advice-cases';
 import { reportOf, ZONE } from './manifests';
 import { SAMPLES, serverOf } from './servers';
-import { OPERATORS } from '../../../src/cli/model/operators';
+import { OPERATORS, RESOURCES, SERVERS, SYSTEMS } from '../../../src/catalogue/systems';
 import { findSystems } from '../../../src/cli/model/read/find';
 import { KUBERNETES_PROCEDURES } from '../../../src/cli/model/steps/kubernetes';
-import { OPERATOR_PROCEDURES } from '../../../src/cli/model/steps/operators';
-import { SYSTEM_STEPS } from '../../../src/cli/model/steps/systems';
-import { SYSTEMS } from '../../../src/cli/model/systems';
 import { groupKindOf } from '../../../src/core/manifests/kube-object';
 import { memoize } from '../../../src/core/manifests/lookups';
 import { Procedure } from '../../../src/support/model/procedure';
@@ -27,7 +24,6 @@ test('each system and each operator has a row with advice that was followed', ()
   expect(CASES.filter(([, objects]) => !advised.includes(objects)).map(([name]) => name)).toEqual([]);
   expect(SYSTEMS.map(({ engine }) => engine).filter((engine) => !byWorkloads.includes(engine))).toEqual([]);
   expect(OPERATORS.map((one) => one.kinds).filter((own) => !own.some((kind) => kinds.includes(kind)))).toEqual([]);
-  expect(Object.keys(SYSTEM_STEPS).sort()).toEqual(SYSTEMS.map(({ engine }) => engine).sort());
 });
 
 test('each procedure matches advice that its system gets', () => {
@@ -35,22 +31,27 @@ test('each procedure matches advice that its system gets', () => {
     const [
       {
         family,
-        objects: [{ apiVersion }],
+        objects: [first],
       },
     ] = findSystems(new Inventory(objects)).systems;
     const clauses = reportOf(...objects).systems.flatMap(({ events }) =>
       Object.values(events).flatMap(({ change }) => change?.split('; ') ?? []),
     );
-    return clauses.map((clause) => ({ clause, owners: ['kubernetes', family, apiVersion.split('/')[0]] }));
+    return clauses.map((clause) => ({ clause, owners: ['kubernetes', family, first.apiVersion.split('/')[0]] }));
   });
   const tables: [string, readonly Procedure[]][] = [
     ['kubernetes', KUBERNETES_PROCEDURES],
-    ...Object.entries(OPERATOR_PROCEDURES),
-    ...Object.entries(SYSTEM_STEPS).map(
-      ([engine, { procedures = [], withoutOperator = [] }]): [string, Procedure[]] => [
+    ...[...RESOURCES].map(([kind, { procedures = [] }]): [string, readonly Procedure[]] => [
+      kind.split('/')[0],
+      procedures,
+    ]),
+    ...[...SERVERS].map(
+      ([
         engine,
-        [...procedures, ...withoutOperator],
-      ],
+        {
+          steps: { procedures = [], withoutOperator = [] },
+        },
+      ]): [string, Procedure[]] => [engine, [...procedures, ...withoutOperator]],
     ),
   ];
   const unused = tables.flatMap(([owner, procedures]) =>

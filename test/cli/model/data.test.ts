@@ -10,7 +10,7 @@ import {
   WorkloadOptions,
 } from './manifests';
 import { SAMPLES, serverOf } from './servers';
-import { SYSTEMS } from '../../../src/cli/model/systems';
+import { SYSTEMS } from '../../../src/catalogue/systems';
 import { KubeObject } from '../../../src/core/manifests/kube-object';
 
 const drain = (...objects: KubeObject[]) => systemOf(...objects).events.drain;

@@ -1,6 +1,6 @@
 import { reportOf, resource, systemOf, verdictsOf } from './manifests';
 import { OPERATOR_CASES } from './operator-cases';
-import { OPERATORS } from '../../../src/cli/model/operators';
+import { OPERATORS } from '../../../src/catalogue/systems';
 import { groupKindOf } from '../../../src/core/manifests/kube-object';
 
 test.each(OPERATOR_CASES)('%s: %s', (_, verdicts, objects) => {

@@ -18,8 +18,7 @@ import {
   ZONE,
   ZONED,
 } from './manifests';
-import { OPERATORS } from '../../../src/cli/model/operators';
-import { SYSTEMS } from '../../../src/cli/model/systems';
+import { OPERATORS, SYSTEMS } from '../../../src/catalogue/systems';
 import { KubeObject } from '../../../src/core/manifests/kube-object';
 
 const OWN = { app: 'db' };

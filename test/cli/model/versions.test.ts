@@ -1,8 +1,7 @@
 import { ROWS } from './advice-cases';
 import { configMap, reportOf, resource, statefulSet, systemOf, WorkloadOptions, ZONED } from './manifests';
+import { SERVERS } from '../../../src/catalogue/systems';
 import { findSystems } from '../../../src/cli/model/read/find';
-import { SYSTEMS } from '../../../src/cli/model/systems';
-import { SYSTEM_FEATURES } from '../../../src/cli/model/versions/features';
 import { KubeObject } from '../../../src/core/manifests/kube-object';
 import { Inventory } from '../../../src/support/model/read/inventory';
 import { Settings } from '../../../src/support/model/read/settings';
@@ -11,7 +10,7 @@ import { isInRange } from '../../../src/support/versions/feature';
 const familyOf = (objects: KubeObject[]) => findSystems(new Inventory(objects)).systems[0].family;
 
 function knownWords(family: string): string[] {
-  const { features = [], inAllVersions } = SYSTEM_FEATURES[family];
+  const { features = [], inAllVersions } = SERVERS.get(family)!.features;
   return [
     ...features.flatMap(({ name, aliases = [], instead = name }) => [name, instead, ...aliases]),
     ...(inAllVersions.match(/\S+/g) ?? []),
@@ -28,10 +27,6 @@ describe('the table of features', () => {
     topologyKey CloudNativePG RabbitMQ PostgreSQL ClickHouse CockroachDB ZooKeeper NATS RedisReplication volumeClaimTemplates`.split(
     /\s+/,
   );
-
-  test('has each system', () => {
-    expect(Object.keys(SYSTEM_FEATURES).sort()).toEqual(SYSTEMS.map(({ engine }) => engine).sort());
-  });
 
   test('has each option, setting and command of the advice and its steps', () => {
     const missing = ROWS.flatMap(([, objects]) => {
@@ -63,7 +58,7 @@ describe('the table of features', () => {
   });
 
   test('has a limit and a source for each feature', () => {
-    const features = Object.values(SYSTEM_FEATURES).flatMap((system) => system.features ?? []);
+    const features = [...SERVERS.values()].flatMap((server) => server.features.features ?? []);
     const isComplete = ({ since, until, source }: (typeof features)[number]) =>
       /^\d+(\.\d+){0,2}$/.test(since ?? until ?? '') && source.startsWith('https://');
     expect(features.filter((feature) => !isComplete(feature))).toEqual([]);

@@ -224,11 +224,11 @@ test.each([
 });
 
 test('each page and heading that the two commands name exists', () => {
-  const files = readdirSync(join(ROOT, 'src/cli'), { recursive: true, encoding: 'utf8' });
+  const files = readdirSync(join(ROOT, 'src'), { recursive: true, encoding: 'utf8' });
   const links = files
-    .filter((file) => /^(status|preflight)\/.*\.ts$|-live\.ts$/.test(file))
+    .filter((file) => /^cli\/(status|preflight)\/.*\.ts$|\/commands\/.*(live|locks)\.ts$/.test(file))
     .flatMap((file) => {
-      const source = readFileSync(join(ROOT, 'src/cli', file), 'utf8');
+      const source = readFileSync(join(ROOT, 'src', file), 'utf8');
       const expanded = source.replace(
         /\$\{(PAGE|ALERTS)\}/g,
         (_, name) => new RegExp(`${name} = '(.*)'`).exec(source)![1],

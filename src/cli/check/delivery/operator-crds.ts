@@ -5,9 +5,9 @@
 import { outcomeOfOwnerDeletion, findPruningOutcome, isReinstalled, outcomeOfPruning } from './owners';
 import { QUALIFIED_DATA_KINDS } from '../../../catalogue/data-kinds';
 import { isOperatorChart, mayDefineKind } from '../../../catalogue/operator-charts';
+import { OPERATORS } from '../../../catalogue/systems';
 import { groupKindOf, KubeObject } from '../../../core/manifests/kube-object';
 import { at } from '../../../core/manifests/value';
-import { OPERATORS } from '../../model/operators';
 import { ChartRelease, Owner, ownerOf } from '../../repository/delivery/owner';
 import { ManifestDiff } from '../diff/manifest-diff';
 import { Sides } from '../input/sides';

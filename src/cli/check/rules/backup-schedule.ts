@@ -1,13 +1,15 @@
 import { ChangeJudgement, ChangeRule } from './rule-definition';
-import { BACKUP_SCHEDULE_KINDS } from '../../../catalogue/backup-schedules';
+import { SUPPORTED_SYSTEMS } from '../../../catalogue/systems';
 import { KubeObject, labelOf, objectNameOf } from '../../../core/manifests/kube-object';
-import { BackupScheduleKind, readSchedule } from '../../../render/backup-schedules';
+import { BACKUP_CRON_JOB, BackupScheduleKind, readSchedule } from '../../../render/backup-schedules';
 import { INSTANCE_LABEL } from '../../../render/builtin/names';
 import { readDeclaredGuarantees } from '../../model/read/declared-guarantees';
 import { differencesUnder } from '../diff/change';
 import { Change } from '../diff/manifest-diff';
 import { ChangeClass } from '../risk/change-class';
 import { isLibraryObject } from '../systems/library-objects';
+
+const BACKUP_SCHEDULE_KINDS = [BACKUP_CRON_JOB, ...SUPPORTED_SYSTEMS.flatMap((one) => one.backupSchedule ?? [])];
 
 export const BACKUP_SCHEDULE: ChangeRule = {
   id: 'change/backup-schedule',

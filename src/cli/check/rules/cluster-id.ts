@@ -1,5 +1,5 @@
 import { ChangeJudgement, ChangeRule } from './rule-definition';
-import { CLUSTER_ID_VARIABLES } from '../../../catalogue/cluster-ids';
+import { SUPPORTED_SYSTEMS } from '../../../catalogue/systems';
 import { KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
 import { at, asMaps } from '../../../core/manifests/value';
 import { differencesUnder } from '../diff/change';
@@ -9,6 +9,8 @@ import { ManifestDiff } from '../diff/manifest-diff';
 import { ChangeClass } from '../risk/change-class';
 import { configDataDifferences } from '../workloads/configuration';
 import { claimTemplatesOf, findPodTemplate, templatePath, workloadsReading } from '../workloads/workload';
+
+const CLUSTER_ID_VARIABLES = SUPPORTED_SYSTEMS.flatMap((system) => system.clusterIdVariables ?? []);
 
 const KEEP_ID_REMEDY =
   'the volumes contain the old id, and members refuse to start with another one: write the old id again. For a new cluster, use another name';

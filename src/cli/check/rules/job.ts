@@ -1,6 +1,6 @@
 import { ChangeJudgement, ChangeRule } from './rule-definition';
+import { SUPPORTED_SYSTEMS } from '../../../catalogue/systems';
 import { at } from '../../../core/manifests/value';
-import { ANOTHER_RUN_HINT, findTrainingRun } from '../../../systems/training/commands/changes';
 import { isIgnoredHook } from '../delivery/lifecycle';
 import { differencesUnder } from '../diff/change';
 import { parseFieldPath } from '../diff/path';
@@ -37,7 +37,8 @@ export const JOB: ChangeRule = {
     'https://kubernetes.io/docs/concepts/workloads/controllers/job/#elastic-indexed-jobs',
   judge: ({ kind, before, after }, remaining) => {
     if (kind !== 'batch/Job' || !before || !after) return [];
-    const hint = findTrainingRun(before) === undefined ? readChangeHint(before) : ANOTHER_RUN_HINT;
+    const hint =
+      SUPPORTED_SYSTEMS.map((system) => system.findJobHint?.(before)).find(Boolean) ?? readChangeHint(before);
     const remedy =
       hint ??
       (isIgnoredHook(after) ? IGNORED_HOOK : undefined) ??

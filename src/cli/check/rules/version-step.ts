@@ -1,5 +1,5 @@
 import { ChangeJudgement, ChangeRule } from './rule-definition';
-import { TRANSITIONS } from '../../../catalogue/transitions';
+import { findUpgradeValidator } from '../../../catalogue/upgrades';
 import { UpgradeProblem } from '../../../core/changes/transition';
 import { formatProblemAndFix } from '../../../core/guarantees/message';
 import { chartServerChanges } from '../delivery/chart-servers';
@@ -44,9 +44,9 @@ export const VERSION_STEP: ChangeRule = {
       ),
     ];
     const [from, to] = [before, after].map(readSoftwareVersions);
-    if (!from || !to || !Object.hasOwn(TRANSITIONS, to.system)) return steps;
+    if (!from || !to) return steps;
     const fields = [...versionDifferences(after, remaining), ...stateVersionDifferences(after, remaining)];
-    const objections = fields.length > 0 ? TRANSITIONS[to.system](from, to) : [];
+    const objections = fields.length > 0 ? (findUpgradeValidator(to.system)?.(from, to) ?? []) : [];
     return [...steps, ...judgeObjections(fields, objections)];
   },
 };

@@ -3,7 +3,7 @@
  */
 
 import { ServerEffect } from './effects';
-import { HOLD_CONFLICTS } from '../../../catalogue/restarts';
+import { CONSTRUCTS } from '../../../catalogue/systems';
 import { HeldServer, HoldConflict } from '../../../core/changes/held-server';
 import { Effect, RELEASE_HOLD_REMEDY } from '../../../core/changes/known-kind';
 import { stringifyJson } from '../../../core/manifests/json-text';
@@ -32,7 +32,7 @@ export function holdEffects({ previous, next, workloads }: ManifestDiff): Server
       ...valueConflicts(before, after),
       ...credentialConflicts(running, declared),
       ...removedFileConflicts(before, running, declared),
-      ...(Object.hasOwn(HOLD_CONFLICTS, system) ? HOLD_CONFLICTS[system](running, declared) : []),
+      ...(CONSTRUCTS.get(system)?.findHoldConflicts?.(running, declared) ?? []),
     ];
     return conflicts.map(({ harm, ...difference }) => ({
       ...difference,

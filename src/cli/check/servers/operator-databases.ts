@@ -1,13 +1,11 @@
 import { describePatchDowngrade, findCLibraryProblem } from './server-images';
-import { DATABASE_FIELDS } from '../../../catalogue/database-fields';
-import { judgePatchDowngrade } from '../../../catalogue/patch-downgrades';
-import { TRANSITIONS } from '../../../catalogue/transitions';
+import { RESOURCES, SERVERS } from '../../../catalogue/systems';
+import { findUpgradeValidator, judgePatchDowngrade } from '../../../catalogue/upgrades';
 import { UpgradeProblem } from '../../../core/changes/transition';
 import { groupKindOf, KubeObject } from '../../../core/manifests/kube-object';
 import { at } from '../../../core/manifests/value';
 import { parseImage } from '../../../support/model/read/image';
 import { parseDatabaseImage } from '../../../systems/database-images';
-import { SYSTEMS } from '../../model/systems';
 import { Change } from '../diff/manifest-diff';
 import { Path, parseFieldPath } from '../diff/path';
 import { isLibraryObject } from '../systems/library-objects';
@@ -30,7 +28,7 @@ interface UnsupportedStep {
 /** Returns the databases of a custom resource with a version change that their data does not support. */
 export function unsupportedVersionSteps(before: KubeObject, after: KubeObject): UnsupportedStep[] {
   return pairDatabases(before, after).flatMap(([previous, next]) => {
-    const objections = Object.hasOwn(TRANSITIONS, next.system) ? TRANSITIONS[next.system](previous, next) : [];
+    const objections = findUpgradeValidator(next.system)?.(previous, next) ?? [];
     return objections.length > 0
       ? [{ path: next.path, problems: objections.map((one) => withOperatorAdvice(one, previous, next)) }]
       : [];
@@ -43,7 +41,7 @@ export function unknownPatchDowngrades({ before, after }: Change): { path: Path;
   return pairDatabases(before, after)
     .filter(([previous, next]) => judgePatchDowngrade(next.system, previous.version, next.version) === 'unknown')
     .map(([previous, { path, system, version }]) => {
-      const title = SYSTEMS.find(({ engine }) => engine === system)?.title ?? system;
+      const title = SERVERS.get(system)?.model.title ?? system;
       return { path, remedy: describePatchDowngrade(title, previous.version, version) };
     });
 }
@@ -62,7 +60,7 @@ function pairDatabases(before: KubeObject, after: KubeObject): [Database, Databa
 export function cLibraryChanges({ before, after }: Change): { path: Path; remedy?: string }[] {
   if (!before || !after || isLibraryObject(after)) return [];
   return readDatabases(after)
-    .filter(({ system }) => SYSTEMS.some(({ engine, data }) => engine === system && data.sortsByLibc))
+    .filter(({ system }) => SERVERS.get(system)?.model.data.sortsByLibc)
     .filter(({ path }) => at(before, ...path) !== undefined)
     .map(({ path }) => ({
       path,
@@ -79,7 +77,7 @@ function withOperatorAdvice(objection: UpgradeProblem, previous: Database, next:
 }
 
 function readDatabases(object: KubeObject): Database[] {
-  const fields = Object.hasOwn(DATABASE_FIELDS, groupKindOf(object)) ? DATABASE_FIELDS[groupKindOf(object)] : [];
+  const fields = RESOURCES.get(groupKindOf(object))?.versions ?? [];
   return fields.flatMap(({ path, system, upgradeAdvice }): Database[] => {
     const value = at(object, ...parseFieldPath(path));
     const found = parseDatabaseField(system, value);

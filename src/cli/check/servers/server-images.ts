@@ -3,9 +3,8 @@
  */
 
 import { DataServer, ServerChange } from './servers';
-import { SERVER_CONVERSIONS, DATABASE_TRANSITIONS } from '../../../catalogue/database-transitions';
-import { judgePatchDowngrade } from '../../../catalogue/patch-downgrades';
-import { TRANSITIONS } from '../../../catalogue/transitions';
+import { SOFTWARE } from '../../../catalogue/systems';
+import { findUpgradeValidator, judgePatchDowngrade } from '../../../catalogue/upgrades';
 import { UpgradeProblem, UpgradeValidator } from '../../../core/changes/transition';
 import { compareVersions } from '../../../core/props/version';
 import { findDistribution, Image } from '../../../support/model/read/image';
@@ -19,14 +18,9 @@ function softwareName({ system, data: { family } }: DataServer): string {
 
 function findTransition({ previous, next }: ServerChange): UpgradeValidator | undefined {
   const [from, to] = [previous, next].map(softwareName);
-  const steps = from === to ? versionTransitions(next) : SERVER_CONVERSIONS;
-  const key = from === to ? to : `${from} to ${to}`;
-  return Object.hasOwn(steps, key) ? steps[key] : undefined;
-}
-
-function versionTransitions(server: ServerChange['next']) {
-  // the systems of this library record their versions in annotations, and the findings are reported for those
-  return isLibraryObject(server.pool.source) ? DATABASE_TRANSITIONS : TRANSITIONS;
+  const software = SOFTWARE.get(to);
+  if (from !== to) return software?.conversions?.[from];
+  return isLibraryObject(next.pool.source) && software?.hasVersionAnnotations ? undefined : findUpgradeValidator(to);
 }
 
 /**

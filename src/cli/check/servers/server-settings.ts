@@ -5,6 +5,7 @@
 import { ServerEffect } from './effects';
 import { describeLostFolder, describeUnknownFolder, keepsFolders } from './server-folders';
 import { DataServer, ServerChange } from './servers';
+import { SERVERS } from '../../../catalogue/systems';
 import { Effect } from '../../../core/changes/known-kind';
 import { KubeObject, labelOf } from '../../../core/manifests/kube-object';
 import { at, asMaps, isMap, unionOfKeys } from '../../../core/manifests/value';
@@ -16,7 +17,6 @@ import { listSettings } from '../../../support/model/read/setting-list';
 import { readFieldSources, SettingSource } from '../../../support/model/read/setting-sources';
 import { podSpecOf } from '../../../support/model/read/workload';
 import { SettingsTable } from '../../../support/settings/table';
-import { SETTINGS_TABLES } from '../../model/settings';
 import { judgeSettings, ServerSettings, SettingFinding } from '../../model/settings/judge';
 import { findName } from '../../model/settings/names';
 import { readSettingsFields } from '../../model/settings/operator-fields';
@@ -28,7 +28,7 @@ import { isLibraryObject } from '../systems/library-objects';
 /** Returns the effects of the changed settings of a server in a workload. A cache without a volume has none. */
 export function settingEffects(change: ServerChange): ServerEffect[] {
   const { previous, next } = change;
-  const table = SETTINGS_TABLES[next.system.engine];
+  const table = SERVERS.get(next.system.engine)!.settings;
   // a server that starts to write to its volume is meant to keep its data
   const startsToSave = previous.inMemory && next.pool.storage.value !== 'pod';
   const isEphemeral = previous.pool.storage.value === 'pod' && !startsToSave;
@@ -69,7 +69,7 @@ function isDeclaredByUser({ key, setting }: SettingFinding, { library }: Setting
 export function taskSettingEffects({ kind, before, after }: Change): ServerEffect[] {
   if (kind !== 'batch/Job' || !before || !after || !isLibraryObject(after)) return [];
   const engine = labelOf(after, NAME_LABEL) ?? '';
-  const table = Object.hasOwn(SETTINGS_TABLES, engine) ? SETTINGS_TABLES[engine] : undefined;
+  const table = SERVERS.get(engine)?.settings;
   const variable = table?.library?.taskVariable;
   if (!table || variable === undefined) return [];
   const [previous, next] = [before, after].map((job) => {
@@ -110,7 +110,7 @@ export function operatorSettingEffects(before: KubeObject, after: KubeObject): S
   return readSettingsFields(after).flatMap(({ engine, type, path, sources }) => {
     const previous = previousFields.get(pathKey(path));
     if (!previous || (isLibraryObject(after) && type !== 'config')) return [];
-    const table = SETTINGS_TABLES[engine];
+    const table = SERVERS.get(engine)!.settings;
     return judgeSources(previous.sources, sources, table)
       .filter((finding) => !isLibraryObject(after) || isDeclaredByUser(finding, table))
       .map((finding) => ({ ...toEffect(finding), object: after }));

@@ -4,6 +4,7 @@
 
 import { ServerEffect } from './effects';
 import { hasEphemeralData, inventoryOf, serversOf } from './servers';
+import { SERVERS } from '../../../catalogue/systems';
 import { Effect } from '../../../core/changes/known-kind';
 import {
   formatObjectName,
@@ -20,7 +21,6 @@ import { kindAndName } from '../../../support/model/words';
 import { isWorseVerdict } from '../../model/judge/explain';
 import { EVENTS, SystemReport, VERDICT_LABELS } from '../../model/report';
 import { prepareSurvey } from '../../model/survey';
-import { SYSTEMS } from '../../model/systems';
 import { findCounterpart } from '../diff/lookup';
 import { ManifestDiff } from '../diff/manifest-diff';
 import { groupByKeys, memoize } from '../diff/memoize';
@@ -120,7 +120,7 @@ export function judgeAddedSystem(object: KubeObject, diff: ManifestDiff): System
 /** A cache without a volume is meant to start empty. */
 function addedSystemEffects({ objects, family }: System, diff: ManifestDiff): ServerEffect[] {
   const restart = judgeAddedSystem(objects[0], diff)?.events['rolling-restart'];
-  const mayBeCache = SYSTEMS.some(({ engine, data }) => engine === family && data.mayBeCache);
+  const mayBeCache = SERVERS.get(family)?.model.data.mayBeCache === true;
   const isCache = mayBeCache && !objects.flatMap((one) => serversOf(one, diff.next)).some(hasEphemeralData);
   if (restart?.verdict !== 'loses-data' || isCache) return [];
   return [

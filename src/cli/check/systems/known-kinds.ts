@@ -1,4 +1,4 @@
-import { KNOWN_KINDS } from '../../../catalogue/known-kinds';
+import { RESOURCES } from '../../../catalogue/systems';
 import { Consequence, Effect, KnownKind } from '../../../core/changes/known-kind';
 import { groupKindOf, KubeObject } from '../../../core/manifests/kube-object';
 import { Change, ManifestDiff } from '../diff/manifest-diff';
@@ -8,8 +8,7 @@ import { ChangeJudgement } from '../rules/rule-definition';
 
 /** Returns the known effects of changes to the custom resource of an operator. */
 export function findKnownKind(object: KubeObject): KnownKind | undefined {
-  const kind = groupKindOf(object);
-  return Object.hasOwn(KNOWN_KINDS, kind) ? KNOWN_KINDS[kind] : undefined;
+  return RESOURCES.get(groupKindOf(object))?.changes;
 }
 
 const consequencesIn = memoize(({ previous, next }) =>

@@ -1,10 +1,9 @@
 import { isLibraryObject } from './library-objects';
-import { MANUAL_SCALING } from '../../../catalogue/manual-scaling';
+import { findConstructOf } from '../../../catalogue/systems';
 import { ManualScaling } from '../../../core/changes/manual-scaling';
-import { KubeObject, labelOf } from '../../../core/manifests/kube-object';
-import { NAME_LABEL } from '../../../render/builtin/names';
+import { KubeObject } from '../../../core/manifests/kube-object';
 
 /** Returns the scaling instructions of the object's system, if its members must be drained by hand. */
 export function findManualScaling(object: KubeObject | undefined): ManualScaling | undefined {
-  return isLibraryObject(object) ? MANUAL_SCALING.get(labelOf(object, NAME_LABEL)) : undefined;
+  return object && isLibraryObject(object) ? findConstructOf(object)?.manualScaling : undefined;
 }

@@ -1,6 +1,6 @@
 import { isLibraryObject } from './library-objects';
 import { mountedConfigMapsReader } from './mounted-config-maps';
-import { readConsumers, SYSTEM_CHANGES } from '../../../catalogue/system-changes';
+import { CONSTRUCTS, findConstructOf, SUPPORTED_SYSTEMS } from '../../../catalogue/systems';
 import { DeclaredSystem, SystemChange, SystemWorkload } from '../../../core/changes/system-change';
 import { stringifyJson } from '../../../core/manifests/json-text';
 import { isStandardKind } from '../../../core/manifests/kinds';
@@ -9,8 +9,7 @@ import { at, Fields, isMap, asMap, asMaps } from '../../../core/manifests/value'
 import { VERSION_ANNOTATION } from '../../../render/builtin/annotations/member-state';
 import { sortedJson } from '../../../render/builtin/content-hash';
 import { COMPONENT_LABEL, INSTANCE_LABEL, NAME_LABEL } from '../../../render/builtin/names';
-import { trainingChanges } from '../../../systems/training/commands/changes';
-import { sharedGroupChanges } from '../../../workloads/stream/changes/shared-groups';
+import { Consumer, sharedGroupChanges } from '../../../workloads/stream/changes/shared-groups';
 import type { Change } from '../diff/manifest-diff';
 import { groupByKeys } from '../diff/memoize';
 import { isHeld } from '../workloads/rollout';
@@ -23,13 +22,27 @@ export const DECLARED_API_VERSION = 'cdk8s-data';
 /** Returns the changes inside of systems, such as those of topics and users. Each changed resource has one entry. */
 export function systemChanges(previous: KubeObject[], next: KubeObject[]): Change[] {
   const [before, after] = [readDeclaredSystems(previous), readDeclaredSystems(next)];
-  const changes = Object.keys(SYSTEM_CHANGES).flatMap((system) =>
-    SYSTEM_CHANGES[system](before.get(system) ?? [], after.get(system) ?? []),
-  );
-  changes.push(...sharedGroupChanges(readConsumers(before), readConsumers(after)), ...trainingChanges(previous, next));
+  const changes = [
+    ...[...CONSTRUCTS.keys()]
+      .sort()
+      .flatMap((name) => CONSTRUCTS.get(name)!.compare?.(before.get(name) ?? [], after.get(name) ?? []) ?? []),
+    ...sharedGroupChanges(readConsumers(before), readConsumers(after)),
+    ...SUPPORTED_SYSTEMS.flatMap((system) => system.compareObjects?.(previous, next) ?? []),
+  ];
   return [
     ...groupByKeys(changes, ({ kind, namespace, name }) => [stringifyJson([kind, namespace, name])]).values(),
   ].map(mergeSystemChanges);
+}
+
+/** Returns the stream processors as consumers. Those with internal topics are last. */
+function readConsumers(systems: Map<string, DeclaredSystem[]>): Consumer[] {
+  const consumers = [...CONSTRUCTS].flatMap(([name, construct]) => {
+    const { createsInternalTopics = false } = construct;
+    return (systems.get(name) ?? []).flatMap((processor) =>
+      (construct.readSources?.(processor) ?? []).map((source) => ({ processor, source, createsInternalTopics })),
+    );
+  });
+  return consumers.sort((a, b) => Number(a.createsInternalTopics) - Number(b.createsInternalTopics));
 }
 
 function mergeSystemChanges(changes: SystemChange[]): Change {
@@ -47,7 +60,7 @@ function mergeSystemChanges(changes: SystemChange[]): Change {
 
 /** Whether this library rendered the object for one of the systems that `check` compares. */
 export function belongsToComparedSystem(object: KubeObject | undefined): boolean {
-  return isLibraryObject(object) && Object.hasOwn(SYSTEM_CHANGES, labelOf(object, NAME_LABEL) ?? '');
+  return object !== undefined && isLibraryObject(object) && findConstructOf(object)?.compare !== undefined;
 }
 
 /** Returns the systems that this library rendered, by the name of the software, ordered by object name. */

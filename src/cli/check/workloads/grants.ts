@@ -1,5 +1,5 @@
 import { findPodTemplate } from './workload';
-import { SYSTEM_CHANGES } from '../../../catalogue/system-changes';
+import { CONSTRUCTS } from '../../../catalogue/systems';
 import { KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
 import { at, asMaps } from '../../../core/manifests/value';
 
@@ -25,7 +25,7 @@ function readMountedGrants(workload: KubeObject): MountedGrant[] {
     const [, system, clusterName] = CONFIG_FOLDER.exec(String(mount.mountPath)) ?? [];
     const volume = volumes.find(({ name }) => name === mount.name);
     const name: unknown = at(volume, 'configMap', 'name');
-    if (!Object.hasOwn(SYSTEM_CHANGES, system) || typeof name !== 'string') return [];
+    if (!CONSTRUCTS.get(system)?.compare || typeof name !== 'string') return [];
     // `<cluster>-<user>-client`, or `<user>.<cluster>.<namespace of the cluster>`
     const isLocal = name.startsWith(`${clusterName}-`) && /-client(-\d+)?$/.test(name);
     if (!isLocal && !name.includes(`.${clusterName}.`)) return [];

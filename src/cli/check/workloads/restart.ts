@@ -4,11 +4,10 @@
 
 import { isHeld, rollsOutAutomatically } from './rollout';
 import { ordinalsOf, templatePath } from './workload';
-import { STOPPED_BY_RESTART } from '../../../catalogue/restarts';
+import { findConstructOf } from '../../../catalogue/systems';
 import { Effect } from '../../../core/changes/known-kind';
-import { groupKindOf, KubeObject, labelOf, objectKeyOf } from '../../../core/manifests/kube-object';
+import { groupKindOf, KubeObject, objectKeyOf } from '../../../core/manifests/kube-object';
 import { at } from '../../../core/manifests/value';
-import { NAME_LABEL } from '../../../render/builtin/names';
 import { System } from '../../../support/model/system';
 import { Change, ManifestDiff } from '../diff/manifest-diff';
 import { groupByKeys, memoize } from '../diff/memoize';
@@ -44,7 +43,7 @@ export function findRestart(
   }
   const hasDowntime =
     byOperator.some(({ stopsWork }) => stopsWork) ||
-    (isLibraryObject(after) && STOPPED_BY_RESTART.includes(labelOf(after, NAME_LABEL) ?? '')) ||
+    (isLibraryObject(after) && findConstructOf(after)?.isStoppedByRestart === true) ||
     (pausesSystem(before, diff) ?? stopsAllPods(before, after));
   return hasDowntime ? 'downtime' : 'rolling';
 }

@@ -1,13 +1,13 @@
 import { join } from 'path';
 import { isAlias, isMap, isScalar, isSeq, LineCounter, Node, parseDocument } from 'yaml';
 import { Cloud, Prices, Rate, Rates, ManagedService } from './prices';
+import { SYSTEMS } from '../../../catalogue/systems';
 import { throwUsageError } from '../../../core/manifests/read/usage-error';
 import { parseBoolean } from '../../../core/props/hint-code';
 import { readingsOfAmount } from '../../command/amount';
 import { isDate, suggestDate } from '../../command/date';
 import { misspellingHint } from '../../command/misspelling';
 import { parseWithPasteHints, readTypedFile } from '../../command/pasted';
-import { SYSTEMS } from '../../model/systems';
 
 const LIST_PRICES_FILE = join(__dirname, 'list-prices.yaml');
 

@@ -5,7 +5,7 @@
 import { relative } from 'path';
 import { destinationOf } from './clusters';
 import { readSystemUsage } from './systems';
-import { WorkloadUsage, readWorkloadUsage } from './workloads';
+import { readWorkloadUsage } from './workloads';
 import { runsNoDataSystem } from '../../../catalogue/data-kinds';
 import { formatCount } from '../../../core/guarantees/words';
 import { stringifyJson } from '../../../core/manifests/json-text';
@@ -16,7 +16,7 @@ import { at, asMaps, scalarText } from '../../../core/manifests/value';
 import { CLOUD_ANNOTATION } from '../../../render/builtin/annotations/declared-cloud';
 import { isLibraryObject } from '../../../render/builtin/library-objects';
 import { CostItem, DeclaredCloud, PodUsage, sum, UncountedObject, Usage } from '../../../support/cost/model';
-import { claimUsage } from '../../../support/cost/pods';
+import { claimUsage, WorkloadUsage } from '../../../support/cost/pods';
 import { Inventory } from '../../../support/model/read/inventory';
 import { claimTemplatesOf } from '../../../support/model/read/workload';
 import { System } from '../../../support/model/system';

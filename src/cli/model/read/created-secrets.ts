@@ -3,6 +3,7 @@
  * missing.
  */
 
+import { RESOURCES } from '../../../catalogue/systems';
 import { groupKindOf, KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
 import { groupByKeys, memoize } from '../../../core/manifests/lookups';
 import { at, asMaps, scalarText } from '../../../core/manifests/value';
@@ -13,10 +14,6 @@ import { podSpecOf } from '../../../support/model/read/workload';
 type SecretNamesReader = (object: KubeObject, inventory: Inventory) => unknown[];
 
 const ownName: SecretNamesReader = (object) => [objectNameOf(object).name];
-const withSuffixes =
-  (...suffixes: string[]): SecretNamesReader =>
-  (object) =>
-    suffixes.map((suffix) => `${objectNameOf(object).name}-${suffix}`);
 
 const SECRET_NAMES_BY_KIND: Readonly<Record<string, SecretNamesReader>> = {
   'Secret': ownName,
@@ -24,11 +21,7 @@ const SECRET_NAMES_BY_KIND: Readonly<Record<string, SecretNamesReader>> = {
   'bitnami.com/SealedSecret': ownName,
   'cert-manager.io/Certificate': ({ spec }) => [at(spec, 'secretName')],
   'external-secrets.io/ExternalSecret': (object) => [at(object, 'spec', 'target', 'name') ?? objectNameOf(object).name],
-  'k8ssandra.io/K8ssandraCluster': withSuffixes('superuser', 'medusa', 'reaper', 'reaper-ui'),
-  'kafka.strimzi.io/Kafka': withSuffixes('cluster-ca', 'cluster-ca-cert', 'clients-ca', 'clients-ca-cert'),
-  'kafka.strimzi.io/KafkaUser': ownName,
   'onepassword.com/OnePasswordItem': ownName,
-  'postgresql.cnpg.io/Cluster': withSuffixes('app', 'ca', 'replication', 'server', 'superuser', 'pooler'),
   'secrets.hashicorp.com/VaultStaticSecret': ({ spec }) => [at(spec, 'destination', 'name')],
 };
 
@@ -64,15 +57,19 @@ export function readJobListVariable(job: KubeObject, variable: string, inventory
   return [value, ...parts].flatMap((text) => scalarText(text)?.split(/\s+/) ?? []).filter(Boolean);
 }
 
-const creatorsBySecret = memoize((inventory: Inventory) =>
-  groupByKeys(
-    Object.keys(SECRET_NAMES_BY_KIND).flatMap((kind) => inventory.ofKind(kind)),
-    (object) =>
-      SECRET_NAMES_BY_KIND[groupKindOf(object)](object, inventory).map(
-        (name) => `${objectNameOf(object).namespace} ${name}`,
-      ),
-  ),
-);
+function readSecretNames(object: KubeObject, inventory: Inventory): unknown[] {
+  const kind = groupKindOf(object);
+  const suffixes = RESOURCES.get(kind)?.secretSuffixes;
+  return suffixes?.map((suffix) => objectNameOf(object).name + suffix) ?? SECRET_NAMES_BY_KIND[kind](object, inventory);
+}
+
+const creatorsBySecret = memoize((inventory: Inventory) => {
+  const ofOperators = [...RESOURCES].filter(([, { secretSuffixes }]) => secretSuffixes).map(([kind]) => kind);
+  return groupByKeys(
+    [...Object.keys(SECRET_NAMES_BY_KIND), ...ofOperators].flatMap((kind) => inventory.ofKind(kind)),
+    (object) => readSecretNames(object, inventory).map((name) => `${objectNameOf(object).namespace} ${name}`),
+  );
+});
 
 /** Returns the objects of the input that are the Secret, or for which it is created. */
 export function findSecretCreators(name: string, referrer: KubeObject, inventory: Inventory): KubeObject[] {

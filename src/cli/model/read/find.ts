@@ -2,6 +2,7 @@ import { groupIntoSystems, commonName } from './group';
 import { UnjudgedObject, unjudgedObjects } from './not-judged';
 import { recognizeWorkload, RecognizedServer } from './recognize';
 import { FolderSharing, folderSharingByServer } from './sharing';
+import { OPERATORS } from '../../../catalogue/systems';
 import { groupKindOf, KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
 import { at, asMaps, scalarText } from '../../../core/manifests/value';
 import { statelessCondition } from '../../../support/model/conditions/stateless';
@@ -12,8 +13,7 @@ import { System, PodSet } from '../../../support/model/system';
 import { findVersionNumber } from '../../../support/versions/feature';
 import { changingIdentityConditions } from '../conditions/changing-identity';
 import { sharedFolderCondition } from '../conditions/shared-folder';
-import { OPERATORS } from '../operators';
-import { originalVersion } from '../versions/features';
+import { originalVersion } from '../version-fit';
 
 export interface FoundSystems {
   readonly systems: System[];

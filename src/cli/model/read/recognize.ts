@@ -1,5 +1,6 @@
 import { readServerData, ServerData } from './data';
 import { findOwnEngineDefinition } from './own-engine';
+import { SYSTEMS } from '../../../catalogue/systems';
 import { objectNameOf } from '../../../core/manifests/kube-object';
 import { at, Fields, asMap, asMaps, scalarText } from '../../../core/manifests/value';
 import { ServerContainer, ServerPool, SystemDefinition } from '../../../support/model/definition';
@@ -16,8 +17,7 @@ import {
 } from '../../../support/model/read/storage';
 import { podSpecOf, readReadiness, readMinReplicas, readRestartBatchSize } from '../../../support/model/read/workload';
 import { PodSet, Pool } from '../../../support/model/system';
-import { SYSTEMS } from '../systems';
-import { originalVersion } from '../versions/features';
+import { originalVersion } from '../version-fit';
 
 /** A workload that runs a system, or a proxy that may belong to one. */
 export interface RecognizedServer {

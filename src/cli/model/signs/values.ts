@@ -3,9 +3,9 @@
  */
 
 import { suggestsData } from '../../../catalogue/data-names';
+import { SYSTEMS } from '../../../catalogue/systems';
 import { at, isMap } from '../../../core/manifests/value';
 import { parseImage } from '../../../support/model/read/image';
-import { SYSTEMS } from '../systems';
 
 const STORAGE_KEYS =
   /^(persistence|persistent(Volume(Claim)?s?|Storage)|pvcs?|existingClaim|claimName|storage(Class(Name)?|Spec|Size)?|volumeClaim(Templates?)?|accessModes?|dataStorage|nfs)$/i;

@@ -3,8 +3,8 @@
  */
 
 import { KUBERNETES_PROCEDURES } from './kubernetes';
-import { OPERATOR_PROCEDURES } from './operators';
-import { SYSTEM_STEPS } from './systems';
+import { RESOURCES, SERVERS } from '../../../catalogue/systems';
+import { groupKindOf } from '../../../core/manifests/kube-object';
 import { isLibraryObject } from '../../../render/builtin/library-objects';
 import {
   isRunByOperator,
@@ -46,7 +46,7 @@ function clausesToApply(judgement: Judgement, { 'rolling-restart': restart }: Si
 }
 
 function planSteps(clauses: readonly string[], system: System, events: Situation['events']): string[] {
-  const systemSteps = Object.hasOwn(SYSTEM_STEPS, system.family) ? SYSTEM_STEPS[system.family] : {};
+  const systemSteps = SERVERS.get(system.family)?.steps ?? {};
   const procedures = proceduresFor(system, systemSteps);
   const phased: PhasedSteps[] = [];
   let hasProcedure = false;
@@ -73,8 +73,8 @@ function findNamedPools(clause: string, { pools }: System): Pool[] | undefined {
 }
 
 function proceduresFor(system: System, { procedures = [], withoutOperator = [] }: SystemSteps): Procedure[] {
-  const [group] = system.objects[0].apiVersion.split('/');
-  const specific = isRunByOperator(system) ? (OPERATOR_PROCEDURES[group] ?? []) : withoutOperator;
+  const resource = RESOURCES.get(groupKindOf(system.objects[0]));
+  const specific = isRunByOperator(system) ? (resource?.procedures ?? []) : withoutOperator;
   return [...specific, ...procedures, ...KUBERNETES_PROCEDURES];
 }
 

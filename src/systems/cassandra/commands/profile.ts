@@ -1,11 +1,32 @@
 import { Failure } from '../../../core/plan';
 import { DataRole, Skill } from '../../../core/props/decision';
 import { BUILT_IN_MECHANISM, operatorMechanism, SystemProfile, itemsIf } from '../../../support/decide/profile';
-import { CASS_OPERATOR_PROJECT, K8SSANDRA_PROJECT } from '../../../support/decide/projects';
+import { Project } from '../../../support/decide/projects';
 import { rolloutRisks } from '../../../support/decide/risks';
 import { MIN_COPY_RECOVERY_POINT_SECONDS, RESTORE_STARTUP_SECONDS } from '../../../workloads/cluster/backups';
 import { OPERATIONS as ON_OPERATOR } from '../k8ssandra/operations';
 import { OPERATIONS } from '../operations';
+
+const K8SSANDRA_PROJECT: Project = {
+  id: 'k8ssandra-operator',
+  title: 'k8ssandra-operator',
+  version: '1.32',
+  apiVersion: 'v1alpha1',
+  topTwoPercent: 71,
+  latestReleaseDate: '2026-07-08',
+  source: 'https://github.com/k8ssandra/k8ssandra-operator/tree/v1.32.5',
+};
+
+const CASS_OPERATOR_PROJECT: Project = {
+  id: 'cass-operator',
+  partOf: K8SSANDRA_PROJECT.id,
+  title: 'cass-operator',
+  version: '1.30',
+  apiVersion: 'v1beta1',
+  topTwoPercent: 99,
+  latestReleaseDate: '2026-08-21',
+  source: 'https://github.com/k8ssandra/cass-operator/tree/v1.30.3',
+};
 
 const PAGE = 'docs/cassandra/README.md';
 
@@ -14,6 +35,7 @@ export const CASSANDRA_PROFILE: SystemProfile = {
   title: 'Cassandra',
   kind: 'cluster',
   skill: Skill.CASSANDRA,
+  isPartitioned: true,
   defaultDataRole: DataRole.RECORD,
   minRestoreSeconds: RESTORE_STARTUP_SECONDS,
   // A quorum of three copies survives the loss of one.

@@ -4,10 +4,25 @@
  */
 
 import { PodUsage } from '../../../support/cost/model';
-import { AUTOSCALER_GAP, parseJavaBytes, readPodUsage, uncountedPods, withRequests } from '../../../support/cost/pods';
+import {
+  AUTOSCALER_GAP,
+  monthlyUsage,
+  parseJavaBytes,
+  readPodUsage,
+  uncountedPods,
+  UsageReader,
+  withRequests,
+} from '../../../support/cost/pods';
 import { SpecField } from '../../../support/model/operator-pools';
 
-export function flinkPods(spec: SpecField): PodUsage[] {
+export const FLINK_USAGE: readonly UsageReader[] = [
+  [
+    /^flink\.apache\.org\/FlinkDeployment$/,
+    (object, inventory) => monthlyUsage(...flinkPods(SpecField.of(object, inventory))),
+  ],
+];
+
+function flinkPods(spec: SpecField): PodUsage[] {
   if (spec.at('job.state').text === 'suspended') return [];
   const settings = spec.at('flinkConfiguration').settings;
   const [jobManager, taskManager] = [spec.at('jobManager'), spec.at('taskManager')];

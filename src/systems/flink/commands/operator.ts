@@ -38,7 +38,7 @@ const RESTART_BY_UPGRADE_MODE: Record<string, string> = {
     'the operator stops the job and starts it again with an empty state, because its upgradeMode is stateless',
 };
 
-const FLINK_JOB_KIND: KnownKind = {
+export const FLINK_JOB_KIND: KnownKind = {
   consequences: (before, after) => {
     if (!before) return [];
     const paths = restartingFields(before, after);
@@ -60,11 +60,6 @@ const FLINK_JOB_KIND: KnownKind = {
       ...restarts,
     ];
   },
-};
-
-export const FLINK_KINDS: Record<string, KnownKind> = {
-  'flink.apache.org/FlinkDeployment': FLINK_JOB_KIND,
-  'flink.apache.org/FlinkSessionJob': FLINK_JOB_KIND,
 };
 
 function readUpgradeMode(object: KubeObject): string {

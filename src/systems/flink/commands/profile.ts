@@ -1,9 +1,19 @@
 import { Skill } from '../../../core/props/decision';
 import { BUILT_IN_MECHANISM, operatorMechanism, SystemProfile } from '../../../support/decide/profile';
-import { FLINK_OPERATOR_PROJECT } from '../../../support/decide/projects';
+import { Project } from '../../../support/decide/projects';
 import { pauseGaps } from '../../../support/decide/risks';
 import { operations } from '../operations';
 import { operations as onOperator } from '../operator/operations';
+
+const FLINK_OPERATOR_PROJECT: Project = {
+  id: 'flink-operator',
+  title: 'Flink operator',
+  version: '1.15',
+  apiVersion: 'v1beta1',
+  topTwoPercent: 41,
+  latestReleaseDate: '2026-05-26',
+  source: 'https://github.com/apache/flink-kubernetes-operator/tree/release-1.15.0',
+};
 
 export const FLINK_PROFILE: SystemProfile = {
   id: 'flink',

@@ -5,6 +5,8 @@
 
 import { moreOf, SystemSteps } from '../../../support/model/procedure';
 
+export const FIXED_VOTERS = "the voters of a static quorum can't be changed";
+
 const REASSIGN_ALL =
   'give each existing topic, also __consumer_offsets, 3 replicas with kafka-reassign-partitions.sh, because the settings only affect new topics';
 const AWAIT_REASSIGNMENT = 'wait until kafka-reassign-partitions.sh --verify reports each partition as completed';

@@ -2,11 +2,30 @@ import { Failure } from '../../../core/plan';
 import { DataRole, Skill } from '../../../core/props/decision';
 import { SECOND_SITE } from '../../../core/props/decision-object';
 import { BUILT_IN_MECHANISM, operatorMechanism, SystemProfile, itemsIf } from '../../../support/decide/profile';
-import { CLOUD_NATIVE_PG_PROJECT } from '../../../support/decide/projects';
+import { Project } from '../../../support/decide/projects';
 import { MIN_COPY_RECOVERY_POINT_SECONDS, RESTORE_STARTUP_SECONDS } from '../../../workloads/cluster/backups';
 import { MIN_ARCHIVE_RPO_SECONDS } from '../backups/backups';
 import { OPERATIONS as ON_OPERATOR } from '../cloudnative-pg/operations';
 import { OPERATIONS } from '../operations';
+
+const CLOUD_NATIVE_PG_PROJECT: Project = {
+  id: 'cloudnative-pg',
+  title: 'CloudNativePG',
+  version: '1.30',
+  apiVersion: 'v1',
+  topTwoPercent: 43,
+  latestReleaseDate: '2026-11-17',
+  supportEnds: '2027-03',
+  // 11114 is about restarts, and 11293 about node drains. Both have the label triage and an open pull request.
+  lossReports: [
+    {
+      text: 'the switchover in a restart or a node drain can lose the last commits',
+      source: 'https://github.com/cloudnative-pg/cloudnative-pg/issues/11293',
+      confirmed: false,
+    },
+  ],
+  source: 'https://github.com/cloudnative-pg/cloudnative-pg/blob/v1.30.2/docs/src/supported_releases.md',
+};
 
 export const POSTGRESQL_PROFILE: SystemProfile = {
   id: 'postgresql',

@@ -7,12 +7,34 @@ import { readYaml } from '../../../core/manifests/read/yaml';
 import { at, Fields, asMap, asMaps, scalarText } from '../../../core/manifests/value';
 import { withoutUndefined } from '../../../core/plan/absent';
 import { PodUsage } from '../../../support/cost/model';
-import { AUTOSCALER_GAP, parseJavaBytes, readPodUsage, uncountedPods, withRequests } from '../../../support/cost/pods';
+import {
+  AUTOSCALER_GAP,
+  hourlyUsage,
+  parseJavaBytes,
+  readPodUsage,
+  uncountedPods,
+  UsageReader,
+  withRequests,
+} from '../../../support/cost/pods';
 import { containerCommandLine } from '../../../support/model/read/setting-sources';
 import { parseCount } from '../../../support/model/read/workload';
 
 const MIB = 2 ** 20;
 const MIN_OVERHEAD_BYTES = 384 * MIB;
+
+export const SPARK_USAGE: readonly UsageReader[] = [
+  [
+    /^sparkoperator\.k8s\.io\/SparkApplication$/,
+    ({ spec }) => ({
+      period: at(spec, 'restartPolicy', 'type') === 'Always' ? 'month' : 'hour',
+      pods: sparkApplicationPods(spec),
+    }),
+  ],
+  [
+    /^sparkoperator\.k8s\.io\/ScheduledSparkApplication$/,
+    ({ spec }) => hourlyUsage(...sparkApplicationPods(at(spec, 'template'))),
+  ],
+];
 
 /**
  * Returns the executors of a pod that runs a driver with Kubernetes as its master. This library writes their template
@@ -32,7 +54,7 @@ export function executorsOfDriver(pod: Fields): PodUsage[] {
 }
 
 /** Returns the pods of a SparkApplication, of which the operator turns the fields into settings. */
-export function sparkApplicationPods(spec: unknown): PodUsage[] {
+function sparkApplicationPods(spec: unknown): PodUsage[] {
   const [driver, executor, dynamic] = ['driver', 'executor', 'dynamicAllocation'].map((key) => asMap(at(spec, key)));
   const fields = {
     ...roleSettings('driver', driver),

@@ -15,7 +15,7 @@ function specFieldNames({ before, after }: SpecChange): string[] {
   return unionOfKeys(asMap(before.spec), asMap(after.spec));
 }
 
-const APPLICATION_KIND: KnownKind = {
+export const APPLICATION_KIND: KnownKind = {
   deletionEffect: 'its driver and its executors are deleted',
   consequences: SpecChange.consequences((change) => {
     const fields = specFieldNames(change).filter((field) => !NO_RESUBMIT_FIELDS.includes(field));
@@ -41,7 +41,7 @@ const APPLICATION_KIND: KnownKind = {
   }),
 };
 
-const SCHEDULE_KIND: KnownKind = {
+export const SCHEDULE_KIND: KnownKind = {
   deletionEffect: 'its runs are deleted with it, including an active one',
   consequences: SpecChange.consequences((change) => [
     ...change.effectIfChanged(
@@ -60,9 +60,4 @@ const SCHEDULE_KIND: KnownKind = {
       'it applies from the next run on',
     ),
   ]),
-};
-
-export const SPARK_KINDS: Record<string, KnownKind> = {
-  'sparkoperator.k8s.io/ScheduledSparkApplication': SCHEDULE_KIND,
-  'sparkoperator.k8s.io/SparkApplication': APPLICATION_KIND,
 };

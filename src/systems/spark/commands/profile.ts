@@ -7,11 +7,21 @@ import {
   SystemProfile,
   itemsIf,
 } from '../../../support/decide/profile';
-import { KUEUE_PROJECT, SPARK_OPERATOR_PROJECT, VOLCANO_SCHEDULER_PROJECT } from '../../../support/decide/projects';
+import { KUEUE_PROJECT, Project, VOLCANO_SCHEDULER_PROJECT } from '../../../support/decide/projects';
 import { pauseGaps, queueRisks } from '../../../support/decide/risks';
 import { BATCH_OPERATIONS, STREAM_OPERATIONS } from '../operations';
 import * as onOperator from '../operator/operations';
 import { RUNNER_FEATURES, SparkRunner } from '../runner-features';
+
+const SPARK_OPERATOR_PROJECT: Project = {
+  id: 'spark-operator',
+  title: 'spark-operator',
+  version: '2.5',
+  apiVersion: 'v1beta2',
+  topTwoPercent: 30,
+  latestReleaseDate: '2026-07-31',
+  source: 'https://github.com/kubeflow/spark-operator/blob/v2.5.2/README.md',
+};
 
 const BATCH_PAGE = 'docs/spark/README.md';
 const STREAM_PAGE = 'docs/spark/streaming.md';

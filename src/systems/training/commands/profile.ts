@@ -9,15 +9,7 @@ import {
   operatorMechanism,
   SystemProfile,
 } from '../../../support/decide/profile';
-import {
-  JOBSET_PROJECT,
-  KUEUE_PROJECT,
-  Project,
-  TRAINER_PROJECT,
-  TRAINING_OPERATOR_PROJECT,
-  VOLCANO_PROJECT,
-  VOLCANO_SCHEDULER_PROJECT,
-} from '../../../support/decide/projects';
+import { KUEUE_PROJECT, Project, VOLCANO_PROJECT, VOLCANO_SCHEDULER_PROJECT } from '../../../support/decide/projects';
 import { queueRisks } from '../../../support/decide/risks';
 import { Ability, abilityFeatureName } from '../../../workloads/training/needs';
 import { SINGLE_PROCESS } from '../../../workloads/training/single-process';
@@ -30,6 +22,38 @@ import {
   TRAIN_JOB,
   VOLCANO_JOB,
 } from '../controllers/abilities';
+
+/** `topTwoPercent` is that of the branch release-1.9, which had six commits. */
+const TRAINING_OPERATOR_PROJECT: Project = {
+  id: 'training-operator',
+  title: 'training-operator',
+  version: '1.9',
+  apiVersion: 'v1',
+  topTwoPercent: 50,
+  latestReleaseDate: '2026-08-18',
+  source: 'https://github.com/kubeflow/trainer/tree/v1.9.4',
+};
+
+const TRAINER_PROJECT: Project = {
+  id: 'trainer',
+  title: 'Kubeflow Trainer',
+  version: '2.3',
+  apiVersion: 'v1alpha1',
+  topTwoPercent: 35,
+  latestReleaseDate: '2026-08-06',
+  source: 'https://github.com/kubeflow/trainer/blob/v2.3.0/README.md',
+};
+
+const JOBSET_PROJECT: Project = {
+  id: 'jobset',
+  title: 'JobSet',
+  version: '0.12',
+  apiVersion: 'v1alpha2',
+  deprecationPolicy: true,
+  topTwoPercent: 59,
+  latestReleaseDate: '2026-05-08',
+  source: 'https://github.com/kubernetes-sigs/jobset/blob/v0.12.0/README.md',
+};
 
 /** The values of `needs`. Gang scheduling follows from the number of pods. */
 const FEATURES = Object.fromEntries(

@@ -1,9 +1,7 @@
+import { OPERATORS, RESOURCES, SYSTEMS } from '../../../../src/catalogue/systems';
 import { compareManifests } from '../../../../src/cli/check/compare';
 import { formatTextReport } from '../../../../src/cli/check/output/text';
 import { decideVerdict } from '../../../../src/cli/check/verdict';
-import { OPERATORS } from '../../../../src/cli/model/operators';
-import { OPERATOR_FIELDS } from '../../../../src/cli/model/settings/operator-fields';
-import { SYSTEMS } from '../../../../src/cli/model/systems';
 import { KubeObject } from '../../../../src/core/manifests/kube-object';
 import { configMap, resource, statefulSet, WorkloadOptions } from '../../model/manifests';
 import { SAMPLES, serverOf } from '../../model/servers';
@@ -343,8 +341,8 @@ test('one setting among the arguments can be accepted, while another one fails',
 });
 
 describe('the resource of an operator', () => {
-  const fields = Object.entries(OPERATOR_FIELDS).flatMap(([kind, { config = '', process = '' }]) =>
-    `${config} ${process}`.match(/\S+/g)!.map((path) => [kind, path]),
+  const fields = [...RESOURCES].flatMap(([kind, { settings }]) =>
+    (`${settings?.config ?? ''} ${settings?.process ?? ''}`.match(/\S+/g) ?? []).map((path) => [kind, path]),
   );
 
   test.each(fields)('%s has settings in %s', (kind, path) => {
@@ -358,7 +356,7 @@ describe('the resource of an operator', () => {
 
   test('is one that survives knows', () => {
     const known = OPERATORS.flatMap(({ kinds, relatedKinds = [] }) => [...kinds, ...relatedKinds]);
-    expect(known).toEqual(expect.arrayContaining(Object.keys(OPERATOR_FIELDS)));
+    expect(known).toEqual(expect.arrayContaining(fields.map(([kind]) => kind)));
   });
 
   test('gets its first settings together with an unknown field, which is not judged', () => {

@@ -1,4 +1,4 @@
-import { TRANSITIONS } from '../../../../src/catalogue/transitions';
+import { SOFTWARE } from '../../../../src/catalogue/systems';
 import { kafkaTransition } from '../../../../src/systems/kafka/commands/transition';
 
 const software = (text: string) => {
@@ -7,7 +7,7 @@ const software = (text: string) => {
 };
 
 test('the upgrade rules of Kafka are registered under the name of the system', () => {
-  expect(TRANSITIONS.kafka).toBe(kafkaTransition);
+  expect(SOFTWARE.get('kafka')?.upgrade).toBe(kafkaTransition);
 });
 
 test.each([

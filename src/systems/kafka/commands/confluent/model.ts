@@ -11,7 +11,7 @@ import {
 } from '../../../../support/model/operator-pools';
 import { isZoneKey } from '../../../../support/model/read/selectors';
 import { Pool } from '../../../../support/model/system';
-import { ZOOKEEPER } from '../../../others/zookeeper/model';
+import { ZOOKEEPER } from '../../../others/zookeeper';
 import { KAFKA, kafkaDesign } from '../model';
 
 const UNKNOWN_REPLICATION_FACTOR = {

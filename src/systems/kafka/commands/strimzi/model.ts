@@ -15,7 +15,7 @@ import { isZoneKey } from '../../../../support/model/read/selectors';
 import { DataVolume } from '../../../../support/model/read/storage';
 import { podSpecOf } from '../../../../support/model/read/workload';
 import { DisruptionBudget, HelperPods, Pool, poolsWithRole } from '../../../../support/model/system';
-import { ZOOKEEPER } from '../../../others/zookeeper/model';
+import { ZOOKEEPER } from '../../../others/zookeeper';
 import { COMBINED_ROLE, KAFKA, kafkaDesign, kafkaRole, Topic } from '../model';
 
 /**
