@@ -2,8 +2,7 @@
 import { imageName, IMAGES, KnownImage } from '../../src/core/props/known-images';
 import { CassandraVersion } from '../../src/systems/cassandra/cassandra-version';
 import { FlinkVersion } from '../../src/systems/flink/flink-version';
-import { CONFLUENT } from '../../src/systems/kafka/confluent/release';
-import { CONFLUENT_PLATFORM_RELEASES } from '../../src/systems/kafka/confluent/render/images';
+import { CONFLUENT, CONFLUENT_PLATFORM_RELEASES } from '../../src/systems/kafka/confluent/release';
 import { KafkaVersion } from '../../src/systems/kafka/kafka-version';
 import { PostgresVersion } from '../../src/systems/postgresql/postgres-version';
 import { SparkVersion } from '../../src/systems/spark/spark-version';

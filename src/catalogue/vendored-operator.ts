@@ -6,7 +6,7 @@ import { isClusterScoped, isStandardKind } from '../core/manifests/kinds';
 import { groupKindOf, KubeObject } from '../core/manifests/kube-object';
 import { PlannedObject } from '../core/manifests/write/planned-object';
 import { Platform } from '../core/platform/platform';
-import { withResolvedTokens } from '../core/props/tokens';
+import { withResolvedTokens } from '../core/props/resolve-tokens';
 import { formatValue } from '../core/props/values';
 import { withoutVPrefix } from '../core/props/version';
 import { getInstalledObject } from '../operators/install/installation';

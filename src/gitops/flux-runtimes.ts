@@ -6,12 +6,10 @@
  */
 import { ApiObject } from 'cdk8s';
 import { groupAndKind } from './kinds';
-import { MAX_NAME_LENGTH } from './names';
+import { CREATED_FIRST_ANNOTATION, MAX_NAME_LENGTH } from './names';
 import { embeddedYaml } from '../core/manifests/write/yaml-quoting';
 import { contentHash } from '../render/builtin/content-hash';
 
-/** Marks the earlier Kustomization, and the objects that it creates. */
-export const CREATED_FIRST_ANNOTATION = 'cdk8s-data/created-first';
 const HASH_LENGTH = 8;
 
 export function hasTrainingRuntimes(objects: ApiObject[]): boolean {

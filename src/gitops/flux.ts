@@ -2,15 +2,10 @@ import { ApiObject, ApiObjectMetadata, ApiObjectProps, Duration, Lazy } from 'cd
 import { DeployedChart, GitOpsAdapter } from './adapter';
 import { fluxHealthChecks, isEndlessJob } from './endless-jobs';
 import { FluxOptions } from './flux-options';
-import {
-  CREATED_FIRST_ANNOTATION,
-  hasTrainingRuntimes,
-  runtimesOnlyPatches,
-  runtimesKustomizationName,
-} from './flux-runtimes';
+import { hasTrainingRuntimes, runtimesOnlyPatches, runtimesKustomizationName } from './flux-runtimes';
 import { FluxSource } from './flux-source';
 import { findUnpatchedAnnotation, isProtectedFromDeletion } from './kinds';
-import { checkGitOpsName } from './names';
+import { checkGitOpsName, CREATED_FIRST_ANNOTATION } from './names';
 import { ResourceHealth } from './resource-health';
 import { StatusCheck } from './status-check';
 import { refuse } from '../core/guarantees/message';

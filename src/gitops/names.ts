@@ -18,3 +18,6 @@ export function checkGitOpsName(path: string, what: string, name: string): strin
   }
   return name;
 }
+
+/** Marks the earlier Kustomization, and the objects that it creates. */
+export const CREATED_FIRST_ANNOTATION = 'cdk8s-data/created-first';

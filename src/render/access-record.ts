@@ -15,7 +15,7 @@ import type * as k8s from '../core/manifests/k8s';
 import { lazy } from '../core/manifests/write/lazy';
 import { PlainObject } from '../core/manifests/write/plain-object';
 import { ObjectStoreRequest, WorkloadPlan } from '../core/plan';
-import { withResolvedTokens } from '../core/props/tokens';
+import { withResolvedTokens } from '../core/props/resolve-tokens';
 import { storeUrl } from '../core/store/variables';
 
 /** The size of a part as JSON. A client-side `kubectl apply` copies it into an annotation of at most 256 KiB. */

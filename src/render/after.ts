@@ -1,6 +1,6 @@
 import { ApiObject } from 'cdk8s';
 import { IConstruct } from 'constructs';
-import { starterName } from './builtin/jobs/starter-job';
+import { starterName } from './builtin/names';
 import { refuse } from '../core/guarantees/message';
 import { AfterPlan, WorkloadPlan } from '../core/plan';
 import { checkImage, checkImageRegistry } from '../core/props/image';

@@ -31,7 +31,7 @@ import {
   WorkloadPlan,
 } from '../core/plan';
 import { withoutUndefined } from '../core/plan/absent';
-import { withResolvedTokens } from '../core/props/tokens';
+import { withResolvedTokens } from '../core/props/resolve-tokens';
 
 const workloadsByConstruct = new WeakMap<IConstruct, PlannedWorkload>();
 

@@ -5,7 +5,7 @@ import type * as k8s from '../core/manifests/k8s';
 import { ComponentPlan, CloudIdentity, PodOptions, SitePlan, WorkloadPlan } from '../core/plan';
 import { affinityPermits, findSelectedValues } from '../core/plan/node-labels';
 import { AZURE_CLIENT_ID, AZURE_POD_LABELS } from '../core/platform/azure-identity';
-import { suggestDeclaringVersion } from '../core/platform/kubernetes-version';
+import { MINOR_WITH_NATIVE_SIDECARS, suggestDeclaringVersion } from '../core/platform/kubernetes-version';
 import { isBelowFolder } from '../core/props/mount-path';
 import { isNativeSidecar } from '../core/props/pod-spec';
 
@@ -13,9 +13,6 @@ import { isNativeSidecar } from '../core/props/pod-spec';
  * The options of `pods` that depend on the platform or on the rest of a component. They apply to built-in objects and
  * to operators.
  */
-
-/** Since this version, native sidecars are enabled by default (KEP-753). */
-export const MINOR_WITH_NATIVE_SIDECARS = 29;
 
 type Warn = ReturnType<typeof createWarnOnce>;
 

@@ -93,7 +93,7 @@ describe('bin/cdk8s-data as a process', () => {
     (line) => {
       const files = loadedBy(...line.split(' '));
       const isForHelp =
-        /^cli\/(main|command\/[-\w]+|\w+\/usage)\.ts$|\/(usage-error|message|warning-log|nearest|newest-releases|value|json-text|secret-names|hide-secrets)\.ts$/;
+        /^cli\/(main|command\/[-\w]+|\w+\/usage)\.ts$|\/(usage-error|message|warning-log|nearest|operators|release|value|json-text|secret-names|hide-secrets)\.ts$/;
       expect(files).toContain('cli/main.ts');
       expect(files.filter((file) => !isForHelp.test(file))).toEqual([]);
     },
@@ -103,6 +103,12 @@ describe('bin/cdk8s-data as a process', () => {
     const files = loadedBy(name, '--unknown');
     expect(files.filter((file) => /^cli\/\w+\/cli\.ts$/.test(file))).toEqual([`cli/${name}/cli.ts`]);
     expect(files.includes('cli/check/rules/index.ts')).toBe(name === 'check');
+  });
+
+  test.each(COMMAND_NAMES)('%s loads neither cdk8s nor a renderer', (name) => {
+    const isForSynthesis =
+      /(^|\/)(cdk8s|cdk8s-plus-\d+|constructs)\/|^systems\/.*\/render(\/|er\.ts|\.ts)|^render\/builtin\/manifest\.ts/;
+    expect(loadedBy(name, '--unknown').filter((file) => isForSynthesis.test(file))).toEqual([]);
   });
 
   test('reads standard input to its end, such as the output of kubectl or helm', () => {

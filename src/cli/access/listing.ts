@@ -4,8 +4,7 @@
 
 import { acrossEnvironments, Holding, listHoldings, sortHoldings } from './holdings';
 import { readSubjects, Subject } from './records';
-import { annotationOf, objectNameOf } from '../../core/manifests/kube-object';
-import { PATCHED_ANNOTATION } from '../../core/manifests/write/planned-object';
+import { annotationOf, objectNameOf, PATCHED_ANNOTATION } from '../../core/manifests/kube-object';
 import { readExternalSystems } from '../command/external';
 import { formatOwner, Owner } from '../repository/delivery/owner';
 import { Repository } from '../repository/model';

@@ -1,7 +1,7 @@
 import { QUESTION_NAMES, QuestionName } from './questions';
 import { DEFAULT_RECORDS_FOLDER } from './usage';
 import { nearestWord } from '../../core/guarantees/nearest';
-import { RECORD_NAME } from '../../core/props/decision-object';
+import { RECORD_NAME } from '../../core/manifests/decision-declaration';
 import { suggestValidSpelling } from '../../core/props/hint-code';
 import { parseCommandLine, refuse } from '../command/arguments';
 import { resolveToday } from '../command/date';

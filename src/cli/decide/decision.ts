@@ -2,7 +2,7 @@ import { GivenAnswers, withDefaultAnswers } from './answers';
 import { assessMechanism, MechanismAssessment } from './judge';
 import { commonGaps, commonRisks } from './requirements';
 import { DECISION_RISKS } from '../../core/guarantees/decision-risks';
-import { Declaration } from '../../core/props/decision-object';
+import { Declaration } from '../../core/manifests/decision-declaration';
 import {
   Answers,
   BUILT_IN_MECHANISM,

@@ -1,19 +1,19 @@
 import { parseAnswers } from './answers';
 import { DecisionInput } from './decision';
 import { refuseSystem, SYSTEM_PROFILES } from './systems';
-import { tryParseJson } from '../../core/manifests/json-text';
-import { objectKeyOf, KubeObject, objectNameOf } from '../../core/manifests/kube-object';
-import { readInput } from '../../core/manifests/read/folder';
-import { readManifests } from '../../core/manifests/read/manifests';
-import { throwUsageError } from '../../core/manifests/read/usage-error';
-import { at, isMap, isDeepEqual } from '../../core/manifests/value';
 import {
   Declaration,
   DECISION_LABEL,
   DECLARATION_FORMAT,
   DECLARATION_KEY,
   RECORD_NAME,
-} from '../../core/props/decision-object';
+} from '../../core/manifests/decision-declaration';
+import { tryParseJson } from '../../core/manifests/json-text';
+import { objectKeyOf, KubeObject, objectNameOf } from '../../core/manifests/kube-object';
+import { readInput } from '../../core/manifests/read/folder';
+import { readManifests } from '../../core/manifests/read/manifests';
+import { throwUsageError } from '../../core/manifests/read/usage-error';
+import { at, isMap, isDeepEqual } from '../../core/manifests/value';
 import { CostItem } from '../../support/cost/model';
 import { readObjectsUsage } from '../cost/read/usage';
 import { exclusionTest } from '../repository/exclusion';

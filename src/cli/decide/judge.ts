@@ -1,9 +1,9 @@
 import { maturityGaps, DatedRisk, expiryRisk, maturityRisks, unconfirmedLosses } from './maturity';
 import { Need, requiredOperations, Purpose } from './needs';
 import { describeOperation, describeAnswer, describeSeconds } from './words';
+import { Declaration } from '../../core/manifests/decision-declaration';
 import { Automation, OperationPlan } from '../../core/plan';
 import { Skill } from '../../core/props/decision';
-import { Declaration } from '../../core/props/decision-object';
 import { compareMinors } from '../../core/props/version';
 import { Answers, DecisionRisk, Gap, isService, itemsIf, Mechanism, SystemProfile } from '../../support/decide/profile';
 import { Project } from '../../support/decide/projects';

@@ -1,9 +1,9 @@
 import { DECISION_RISKS } from '../../core/guarantees/decision-risks';
 import { nearestWord } from '../../core/guarantees/nearest';
 import { Rule } from '../../core/guarantees/rule';
+import { WorkloadKind } from '../../core/manifests/decision-declaration';
 import { Failure } from '../../core/plan';
 import { DataRole, OnCall, Skill } from '../../core/props/decision';
-import { WorkloadKind } from '../../core/props/decision-object';
 import { parseDurationMillis } from '../../core/props/hint-code';
 import { Answers } from '../../support/decide/profile';
 

@@ -2,9 +2,9 @@ import { GivenAnswers, parseAnswers } from './answers';
 import { needsBackups } from './needs';
 import { describeAnswer, describeSeconds } from './words';
 import { formatCount } from '../../core/guarantees/words';
+import { Declaration } from '../../core/manifests/decision-declaration';
 import { Failure } from '../../core/plan';
 import { DataRole, OnCall, Skill } from '../../core/props/decision';
-import { Declaration } from '../../core/props/decision-object';
 import { Answers, DecisionRisk, Gap, isService, itemsIf, SystemProfile } from '../../support/decide/profile';
 
 /** The longest time until a person starts to work. Office hours have a gap from Friday at 17:00 to Monday at 9:00. */

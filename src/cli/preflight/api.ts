@@ -19,16 +19,18 @@ import { isStandardKind } from '../../core/manifests/kinds';
 import { groupKindOf, KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
 import { groupByKeys } from '../../core/manifests/lookups';
 import { at, asMaps } from '../../core/manifests/value';
-import { MIN_KUBERNETES_MINOR } from '../../core/platform/kubernetes-version';
+import {
+  MIN_KUBERNETES_MINOR,
+  MINOR_WITH_NATIVE_SIDECARS,
+  MINOR_WITH_SUCCESS_POLICY,
+  MINOR_WITH_ZONE_ON_POD,
+} from '../../core/platform/kubernetes-version';
 import { ZONE_LABEL } from '../../core/platform/site';
 import { CERT_MANAGER } from '../../operators/cert-manager/release';
 import { PROMETHEUS_OPERATOR } from '../../operators/prometheus/release';
 import { CatalogueEntry, isVersion, findVersionProblem } from '../../operators/vendor/entry';
-import { MINOR_WITH_ZONE_ON_POD } from '../../render/builtin/init-containers/prepare-container';
-import { MINOR_WITH_SUCCESS_POLICY } from '../../render/builtin/jobs/job';
 import { MINOR_WITH_LIMIT_PER_INDEX } from '../../render/builtin/jobs/sweep';
 import { NAME_LABEL } from '../../render/builtin/names';
-import { MINOR_WITH_NATIVE_SIDECARS } from '../../render/pod-options';
 import { podSpecOf } from '../../support/model/read/workload';
 import { groupOfVersion } from '../cluster/lists';
 

@@ -53,3 +53,6 @@ export function annotationOf(object: KubeObject | undefined, annotation: string)
   const value = at(object, 'metadata', 'annotations', annotation);
   return value === undefined ? undefined : String(value);
 }
+
+/** The annotation that marks patched objects. */
+export const PATCHED_ANNOTATION = 'cdk8s-data/patched';

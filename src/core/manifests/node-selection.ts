@@ -37,3 +37,29 @@ function listedValues(term: Fields, operator: string, isKey: KeyTest): string[][
     .filter((one) => isKey(one.key) && one.operator === operator && Array.isArray(one.values) && one.values.length > 0)
     .map(({ values }) => values.map((value: unknown) => scalarText(value) ?? ''));
 }
+
+/**
+ * Whether a label selector matches these labels. A missing selector matches nothing, and an empty one matches
+ * everything.
+ */
+export function selectsLabels(selector: Fields | undefined, podLabels: Record<string, string>): boolean {
+  if (!selector) return false;
+  const matches = Object.entries(selector.matchLabels ?? {}).every(([key, value]) => podLabels[key] === value);
+  return (
+    matches &&
+    (selector.matchExpressions ?? []).every(({ key, operator, values = [] }: Fields) => {
+      switch (operator) {
+        case 'In':
+          return key in podLabels && values.includes(podLabels[key]);
+        case 'NotIn':
+          return !(key in podLabels && values.includes(podLabels[key]));
+        case 'Exists':
+          return key in podLabels;
+        case 'DoesNotExist':
+          return !(key in podLabels);
+        default:
+          return false;
+      }
+    })
+  );
+}

@@ -50,3 +50,12 @@ export function resolveKubernetesMinor(version: string, path: string): number {
   }
   return minor;
 }
+
+/** Since this version Kubernetes copies the zone of the node to a pod label (KEP-4742, beta and enabled in 1.35). */
+export const MINOR_WITH_ZONE_ON_POD = 35;
+
+/** Since this version, the success of chosen indexes can end a Job (KEP-3998, beta and enabled by default in 1.31). */
+export const MINOR_WITH_SUCCESS_POLICY = 31;
+
+/** Since this version, native sidecars are enabled by default (KEP-753). */
+export const MINOR_WITH_NATIVE_SIDECARS = 29;

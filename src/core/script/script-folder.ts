@@ -1,6 +1,6 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
-import { markForeignTemplate } from '../manifests/write/yaml-quoting';
+import { markForeignTemplate } from '../manifests/write/foreign-templates';
 
 /**
  * Returns a function that reads the scripts of a folder, which the build copies next to the compiled code. Each file is

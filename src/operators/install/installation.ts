@@ -18,7 +18,7 @@ import { chartNamespace } from '../../core/props/construct';
 import { checkImageRegistry } from '../../core/props/image';
 import { isNamespaceName } from '../../core/props/namespace';
 import { checkPodsProp, IDENTITY_FIELDS, refusePodFields, variableNames } from '../../core/props/pod';
-import { withResolvedTokens } from '../../core/props/tokens';
+import { withResolvedTokens } from '../../core/props/resolve-tokens';
 import { checkWholeNumber } from '../../core/props/values';
 import { IInstalledOperator } from '../../render/operator/installed-operator';
 import { checkPodOnSite } from '../../render/pod-options';

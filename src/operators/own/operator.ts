@@ -22,7 +22,7 @@ import { withoutUndefined } from '../../core/plan/absent';
 import { withPlatformDefaults } from '../../core/platform/defaults';
 import { Platform } from '../../core/platform/platform';
 import { chartNamespace, resolveConstructName } from '../../core/props/construct';
-import { withResolvedTokens } from '../../core/props/tokens';
+import { withResolvedTokens } from '../../core/props/resolve-tokens';
 import { BuiltinWorkload } from '../../render/builtin/builtin-workload';
 import { workloadLabels } from '../../render/builtin/names';
 import { withPodOptions } from '../../render/pod-options';

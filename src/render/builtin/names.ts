@@ -305,3 +305,30 @@ export function checkTaskName(path: string, plan: WorkloadPlan, task: string, sc
 export function currentJobConfigMapName(plan: WorkloadPlan, task: string): string {
   return `${partName(plan, task)}-current`;
 }
+
+/**
+ * The variable with the name of the ConfigMap that records the bootstrap. It stays the same for the lifetime of the
+ * system.
+ */
+export const BOOTSTRAP_MARKER_VARIABLE = 'FOUNDING_MARKER';
+
+/** Returns the name of the ConfigMap with a job's working files. `owner`: the name of the component's Job. */
+export function workingFilesName(owner: string): string {
+  return `${owner}-files`;
+}
+
+export const STARTER_PART = 'wait';
+
+/** Returns the name of the Job that waits for other jobs, and then starts this one. */
+export function starterName(plan: Pick<WorkloadPlan, 'name'>): string {
+  return partName(plan, STARTER_PART);
+}
+
+/**
+ * The annotation with the hash of a pod's files. A pod keeps the files that it started with, so a changed file must
+ * change the pod template, unless the plan excludes the file.
+ */
+export const FILES_ANNOTATION = 'cdk8s-data/files';
+
+/** The variable with the label selector of a task's Jobs. */
+export const JOB_SELECTOR_VARIABLE = 'TASK_JOBS';

@@ -1,7 +1,7 @@
 import { Project } from './projects';
+import { Declaration, WorkloadKind } from '../../core/manifests/decision-declaration';
 import { Failure, OperationPlan } from '../../core/plan';
 import { DataRole, OnCall, Skill } from '../../core/props/decision';
-import { Declaration, WorkloadKind } from '../../core/props/decision-object';
 
 /** The input of a decision. Durations are seconds, or Infinity without a guarantee. */
 export interface Answers {

@@ -118,3 +118,9 @@ export function leaderName(request: StreamRequest): string {
   const run = runName(request);
   return run === undefined ? `${request.name}-${LEADER}` : `${request.name}-${LEADER}-${run}`;
 }
+
+/**
+ * The main class for SQL scripts in application mode, which Flink has since 2.0 (FLIP-480). It runs them with the
+ * classes of the SQL gateway.
+ */
+export const SQL_DRIVER = 'org.apache.flink.table.runtime.application.SqlDriver';

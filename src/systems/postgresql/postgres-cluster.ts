@@ -43,7 +43,7 @@ import { PostgresSite } from './sites/postgres-sites';
 import { ALL_ACTIONS } from '../../core/manifests/access-record';
 import { withoutUndefined } from '../../core/plan/absent';
 import { dnsName } from '../../core/platform/network';
-import { withResolvedTokens } from '../../core/props/tokens';
+import { withResolvedTokens } from '../../core/props/resolve-tokens';
 import { markAsDevelopment } from '../../render/neighbours';
 import { ClusterUsers } from '../../workloads/cluster/clients/cluster-users';
 import { passwordAuthentication } from '../../workloads/cluster/clients/credentials';

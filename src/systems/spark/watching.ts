@@ -6,7 +6,7 @@ import { failedJobsCondition, failedCronJobCondition, missedScheduleCondition } 
 import { MetricsRequest } from '../../core/metrics/metrics';
 import { warnOfMissingDashboard } from '../../core/metrics/panels';
 import { AlertPlan, AlertSeverity, MonitoringPlan } from '../../core/plan';
-import { starterName } from '../../render/builtin/jobs/starter-job';
+import { starterName } from '../../render/builtin/names';
 import { BatchRequest } from '../../workloads/batch';
 import { StreamRequest } from '../../workloads/stream';
 import { crashLoopingAlert, laggingAlert, stuckPodsQuery } from '../../workloads/stream/alerts';

@@ -6,12 +6,8 @@ import { refuse } from '../../core/guarantees/message';
 import { BackupPlan, ComponentPlan, FilePlan, RestorePlan } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
 import { backupSearchHash, withRestoreClient } from '../../workloads/cluster/backup-tasks';
-import {
-  checkInitializeAgain,
-  fullCopyBackupPlan,
-  restorePlan,
-  RESTORE_STARTUP_SECONDS,
-} from '../../workloads/cluster/backups';
+import { RESTORE_STARTUP_SECONDS } from '../../workloads/cluster/backup-times';
+import { checkInitializeAgain, fullCopyBackupPlan, restorePlan } from '../../workloads/cluster/backups';
 import { withDrill } from '../../workloads/cluster/drill';
 import { BackupRequest } from '../../workloads/cluster/rclone';
 import { sharedScriptFile } from '../../workloads/cluster/scripts';

@@ -1,4 +1,4 @@
-import { RESTORE_STARTUP_SECONDS } from './backups';
+import { RESTORE_STARTUP_SECONDS } from './backup-times';
 import { DrillOptions } from './drill-options';
 import { PlanRequest, StorageRequest } from './engine';
 import { BackupRequest, rcloneClient } from './rclone';

@@ -1,7 +1,7 @@
 import { ApiObject, Chart } from 'cdk8s';
-import { podTemplatesIn } from './pod-templates';
 import { createWarnOnce } from '../../core/guarantees/message';
 import type * as k8s from '../../core/manifests/k8s';
+import { podTemplatesIn } from '../../core/manifests/pod-specs';
 import { asItems, asMap } from '../../core/manifests/value';
 import { MANAGED_BY_LABEL, MANAGED_BY_VALUE } from '../../render/builtin/names';
 

@@ -6,9 +6,9 @@ import { Grantee } from './grantee';
 import { JobGrantee } from './job-grantee';
 import { ManifestGrantee } from './manifest-grantee';
 import { isPlusWorkload, PlusGrantee } from './plus-grantee';
-import { podTemplatesIn } from './pod-templates';
 import { isPodSelection, SelectedGrantee } from './selected-grantee';
 import { InvalidValue, refuse } from '../../core/guarantees/message';
+import { podTemplatesIn } from '../../core/manifests/pod-specs';
 import { at } from '../../core/manifests/value';
 import { formatValue } from '../../core/props/values';
 

@@ -1,8 +1,9 @@
 import { ApiObject, Chart } from 'cdk8s';
 import { INetworkPolicyPeer, Namespaces, Pods } from 'cdk8s-plus-27';
 import { GrantedFolder, GrantedValue, Grantee, GranteeContainer } from './grantee';
-import { changePodTemplates, PodTemplate, podTemplatesIn } from './pod-templates';
+import { changePodTemplates } from './pod-templates';
 import type * as k8s from '../../core/manifests/k8s';
+import { PodTemplate, podTemplatesIn } from '../../core/manifests/pod-specs';
 import { asMap, asItems } from '../../core/manifests/value';
 import { chartNamespace } from '../../core/props/construct';
 import { contentHash } from '../../render/builtin/content-hash';

@@ -1,9 +1,9 @@
 import { ApiObject } from 'cdk8s';
 import { StoreGrantOptions } from './store-grant-options';
+import { podTemplatesIn } from '../../core/manifests/pod-specs';
 import { ObjectStoreRequest } from '../../core/plan';
 import { Grantee, GranteeContainer } from '../grantees/grantee';
 import { CallSite } from '../grantees/grantees';
-import { podTemplatesIn } from '../grantees/pod-templates';
 import { refuseUnlessGrantAccepts } from '../grantees/store-risks';
 
 /** A proxy in the same pod. */

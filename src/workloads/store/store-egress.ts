@@ -2,7 +2,7 @@ import type * as k8s from '../../core/manifests/k8s';
 import { PlainObject } from '../../core/manifests/write/plain-object';
 import { ObjectStoreRequest } from '../../core/plan';
 import { Platform } from '../../core/platform/platform';
-import { withResolvedTokens } from '../../core/props/tokens';
+import { withResolvedTokens } from '../../core/props/resolve-tokens';
 import { contentHash } from '../../render/builtin/content-hash';
 import { MANAGED_BY_LABEL, MANAGED_BY_VALUE } from '../../render/builtin/names';
 import { egressToDns, egressToStores } from '../../render/builtin/networking/egress/rules';

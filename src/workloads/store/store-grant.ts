@@ -11,7 +11,7 @@ import { ObjectStoreKind, ObjectStoreRequest, SecretMountPlan, StoreCaRequest } 
 import { withoutUndefined } from '../../core/plan/absent';
 import { Platform } from '../../core/platform/platform';
 import { imageName, IMAGES } from '../../core/props/known-images';
-import { withResolvedTokens } from '../../core/props/tokens';
+import { withResolvedTokens } from '../../core/props/resolve-tokens';
 import { resolveStoreCredentials } from '../../core/store/access';
 import { caFile, commonKmsKey } from '../../core/store/encryption';
 import { kmsVariables, sdkVariables, storeUrl } from '../../core/store/variables';

@@ -3,13 +3,14 @@ import { IConstruct } from 'constructs';
 import { formatMessage, refuse, createWarnOnce } from '../../core/guarantees/message';
 import type * as k8s from '../../core/manifests/k8s';
 import { groupByKeys, memoize } from '../../core/manifests/lookups';
+import { podTemplatesIn } from '../../core/manifests/pod-specs';
 import { PlainObject } from '../../core/manifests/write/plain-object';
 import { CloudIdentity } from '../../core/plan';
 import { chartNamespace } from '../../core/props/construct';
 import { isObjectName } from '../../core/props/object-name';
 import { Grantee, GranteeContainer } from '../grantees/grantee';
 import { CallSite } from '../grantees/grantees';
-import { changePodTemplates, podTemplatesIn } from '../grantees/pod-templates';
+import { changePodTemplates } from '../grantees/pod-templates';
 
 /*
  * Clouds bind an identity to a ServiceAccount. The pods of a granted workload keep their ServiceAccount. If that is

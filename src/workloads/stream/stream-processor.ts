@@ -23,7 +23,7 @@ import { resolveAcceptedRisks, requireChartNamespace, resolveConstructName } fro
 import { declareDecision } from '../../core/props/decision-object';
 import { nearestDurationCode } from '../../core/props/hint-code';
 import { checkImageRegistry } from '../../core/props/image';
-import { withResolvedTokens } from '../../core/props/tokens';
+import { withResolvedTokens } from '../../core/props/resolve-tokens';
 import { checkWholeNumber } from '../../core/props/values';
 import { BUILTIN_RENDERER } from '../../render/builtin/builtin-renderer';
 import { PlannedWorkload } from '../../render/planned-workload';

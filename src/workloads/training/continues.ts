@@ -4,8 +4,7 @@ import { findAcceptedNames } from '../../core/guarantees/named-violations';
 import { Rule } from '../../core/guarantees/rule';
 import { findConstruct } from '../../core/guarantees/warning-log';
 import { checkNamePart } from '../../core/props/values';
-import { STARTER_PART } from '../../render/builtin/jobs/starter-job';
-import { COMPONENT_LABEL, INSTANCE_LABEL } from '../../render/builtin/names';
+import { COMPONENT_LABEL, INSTANCE_LABEL, STARTER_PART } from '../../render/builtin/names';
 
 /** The label of a run's pods with the job and the run that it continues, `mnist-r1`. */
 export const CONTINUES_LABEL = 'cdk8s-data/continues';

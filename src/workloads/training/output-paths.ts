@@ -7,8 +7,8 @@ import { OutputPath, outputsOfCommand, outputsOfVariables } from './output-argum
 import { TrainingJobProps } from './training-props';
 import { createWarnOnce } from '../../core/guarantees/message';
 import type * as k8s from '../../core/manifests/k8s';
+import { podTemplatesIn } from '../../core/manifests/pod-specs';
 import { isWithin, pathsOverlap } from '../../core/props/mount-path';
-import { podTemplatesIn } from '../grantees/pod-templates';
 
 /** The container runtime provides these folders, with files such as `/dev/stdout`. */
 const RUNTIME_FOLDERS = ['/dev', '/proc'];

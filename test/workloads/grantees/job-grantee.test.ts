@@ -22,8 +22,8 @@ import {
   TrainingOperator,
   Volcano,
 } from '../../../src';
+import { podTemplatesIn } from '../../../src/core/manifests/pod-specs';
 import { BuiltinWorkload } from '../../../src/render/builtin/builtin-workload';
-import { podTemplatesIn } from '../../../src/workloads/grantees/pod-templates';
 import { BESIDE_DATA } from '../../risks';
 
 const store = ObjectStore.s3({ bucket: 'shop', region: 'eu-central-1' });

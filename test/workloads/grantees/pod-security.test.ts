@@ -4,7 +4,7 @@ import * as plus33 from 'cdk8s-plus-33';
 import { Construct } from 'constructs';
 import { PodSecurity, PostgresCluster, PostgresVersion } from '../../../src';
 import type * as k8s from '../../../src/core/manifests/k8s';
-import { podTemplatesIn } from '../../../src/workloads/grantees/pod-templates';
+import { podTemplatesIn } from '../../../src/core/manifests/pod-specs';
 
 const image = 'registry.example.com/web:1';
 const newChart = () => new Chart(new App(), 'shop', { namespace: 'shop' });

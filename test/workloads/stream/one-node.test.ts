@@ -13,7 +13,7 @@ import {
   SparkVersion,
   StreamProcessorProps,
 } from '../../../src';
-import { podTemplatesIn } from '../../../src/workloads/grantees/pod-templates';
+import { podTemplatesIn } from '../../../src/core/manifests/pod-specs';
 import { warningsOf } from '../../warnings';
 
 const SMALLEST = { parallelism: 1, guarantees: { survives: Failure.NONE } };

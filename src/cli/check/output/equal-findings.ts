@@ -6,7 +6,7 @@ import { FindingGroup } from './finding-groups';
 import { describeValueChange } from './value-text';
 import { stringifyJson } from '../../../core/manifests/json-text';
 import { isMap } from '../../../core/manifests/value';
-import { FILES_ANNOTATION } from '../../../render/builtin/pods/pod';
+import { FILES_ANNOTATION } from '../../../render/builtin/names';
 import { groupByKeys } from '../diff/memoize';
 import { failsCheck, ReportedFinding } from '../verdict';
 

@@ -1,7 +1,7 @@
 import { ChangeRule } from './rule-definition';
 import { KubeObject } from '../../../core/manifests/kube-object';
+import { selectsLabels } from '../../../core/manifests/node-selection';
 import { at, asMap, asMaps, isDeepEqual } from '../../../core/manifests/value';
-import { selectsLabels } from '../../../render/builtin/patches/read-back';
 import { differencesUnder } from '../diff/change';
 import { parseFieldPath } from '../diff/path';
 import { ChangeClass } from '../risk/change-class';

@@ -2,8 +2,8 @@ import { claimTemplatesOf, findPodTemplate } from './workload';
 import { evictionsAllowed } from '../../../core/manifests/evictions';
 import { stringifyJson } from '../../../core/manifests/json-text';
 import { objectKeyOf, groupKindOf, KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
+import { selectsLabels } from '../../../core/manifests/node-selection';
 import { at, asMap, asMaps } from '../../../core/manifests/value';
-import { selectsLabels } from '../../../render/builtin/patches/read-back';
 import { objectsOfKind } from '../diff/lookup';
 import { groupByKeys, memoize } from '../diff/memoize';
 

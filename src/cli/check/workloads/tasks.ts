@@ -1,7 +1,6 @@
 import { groupKindOf, KubeObject, labelOf, objectNameOf } from '../../../core/manifests/kube-object';
 import { at, asMaps } from '../../../core/manifests/value';
-import { COMPONENT_LABEL } from '../../../render/builtin/names';
-import { JOB_SELECTOR_VARIABLE } from '../../../render/builtin/tasks/replace-jobs';
+import { COMPONENT_LABEL, JOB_SELECTOR_VARIABLE } from '../../../render/builtin/names';
 import { isLibraryObject } from '../systems/library-objects';
 
 /**

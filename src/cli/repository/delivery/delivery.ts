@@ -3,7 +3,6 @@
  */
 
 import { dirname, join } from 'path';
-import { readTextFile, realPath } from '../file-cache';
 import { generateApplications, selectedPaths } from './application-set';
 import { applicationPaths, applicationSources, findDestinationCluster } from './argo-cd';
 import { kustomizationPath, kustomizationSource, requiredReferences, releaseSource, findKubeConfigName } from './flux';
@@ -25,8 +24,9 @@ import { annotationOf, objectKeyOf, groupKindOf, KubeObject, objectNameOf } from
 import { groupByKeys } from '../../../core/manifests/lookups';
 import { Note } from '../../../core/manifests/read/manifests';
 import { at, isDeepEqual } from '../../../core/manifests/value';
-import { CREATED_FIRST_ANNOTATION } from '../../../gitops/flux-runtimes';
+import { CREATED_FIRST_ANNOTATION } from '../../../gitops/names';
 import { reportProgress } from '../../command/progress';
+import { readTextFile, realPath } from '../file-cache';
 import { inInclusionOrder } from '../kustomize';
 import { Environment } from '../model';
 import { formatObstacle, Obstacle } from '../obstacle';

@@ -1,10 +1,8 @@
 import { ApiObjectProps, JsonPatch } from 'cdk8s';
 import { Construct } from 'constructs';
 import { PlainObject } from './plain-object';
+import { PATCHED_ANNOTATION } from '../kube-object';
 import { mergeSyncOptions, SYNC_OPTIONS } from '../sync-options';
-
-/** The annotation that marks patched objects. */
-export const PATCHED_ANNOTATION = 'cdk8s-data/patched';
 
 /**
  * An object that is rendered from a plan. If it is patched, it is marked, and the guarantees are checked again with the

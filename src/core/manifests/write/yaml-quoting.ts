@@ -1,6 +1,7 @@
 import { App, Yaml } from 'cdk8s';
 import { IConstruct } from 'constructs';
 import { adoptApp } from './app-copy';
+import { isForeignTemplate, runWithoutForeignTemplates } from './foreign-templates';
 import { fasterWriter } from './plain-yaml';
 import { synthWithSingleValidation } from './single-validation';
 
@@ -28,24 +29,6 @@ const INDICATORS = ['<<', '='];
  */
 const NEEDS_ESCAPE = /[\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]/g;
 
-/** Strings that contain `{{` and are templates of a program in the Kubernetes cluster, such as Prometheus. */
-let templates = new Set<string>();
-
-/**
- * Marks a string as a template of a program in the Kubernetes cluster. Its `{{` is written as `\x7b{`, which every YAML
- * parser converts back. Otherwise `helm` would evaluate it when the app is synthesized as a chart.
- */
-export function markForeignTemplate(text: string): string {
-  if (text.includes('{{')) templates.add(text);
-  return text;
-}
-
-/** Marks all strings of a document that another project wrote, such as the descriptions in its CRDs. */
-export function markAllForeignTemplates(value: unknown): void {
-  if (typeof value === 'string') markForeignTemplate(value);
-  else if (value !== null && typeof value === 'object') Object.values(value).forEach(markAllForeignTemplates);
-}
-
 /** Longer strings are not numbers: 64 binary digits with underscores between them have 130 characters. */
 const MAX_NUMBER_LENGTH = 200;
 
@@ -54,7 +37,7 @@ function needsQuoting(text: string): boolean {
     (text.length <= MAX_NUMBER_LENGTH && MAYBE_NUMBER.test(text) && NUMBER.test(text.replace(/_/g, ''))) ||
     INDICATORS.includes(text) ||
     text.search(NEEDS_ESCAPE) >= 0 ||
-    templates.has(text)
+    isForeignTemplate(text)
   );
 }
 
@@ -109,7 +92,7 @@ function doubleQuote(text: string, indent?: string): string {
     JSON.stringify(line)
       .slice(1, -1)
       .replace(NEEDS_ESCAPE, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`)
-      .replace(/\{(?=\{)/g, templates.has(text) ? '\\x7b' : '{'),
+      .replace(/\{(?=\{)/g, isForeignTemplate(text) ? '\\x7b' : '{'),
   );
   // a backslash at the end of a line removes the line break and the following spaces
   if (indent === undefined) return `"${lines.join('\\n')}"`;
@@ -196,11 +179,5 @@ function wrapSynthMethod<T>(method: (this: App) => T, writer: typeof Yaml): (thi
  * before. Its templates are not escaped, because the text as a whole is.
  */
 export function embeddedYaml(document: unknown): string {
-  const marked = templates;
-  templates = new Set();
-  try {
-    return runWithSafeQuoting(() => Yaml.stringify(document));
-  } finally {
-    templates = marked;
-  }
+  return runWithoutForeignTemplates(() => runWithSafeQuoting(() => Yaml.stringify(document)));
 }

@@ -1,7 +1,8 @@
 import { refuse } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
 import { ComponentPlan, ResourcePlan, SitePlan, VolumePlan, WorkloadPlan } from '../../../core/plan';
-import { bootstrapMarkerName, partName } from '../names';
+import { MINOR_WITH_ZONE_ON_POD } from '../../../core/platform/kubernetes-version';
+import { BOOTSTRAP_MARKER_VARIABLE, bootstrapMarkerName, partName } from '../names';
 import { envVars } from '../pods/environment';
 import { containerSecurity } from '../pods/pod-security';
 import { byteQuantity, cpuQuantity } from '../quantity';
@@ -11,19 +12,11 @@ import { durableVolumes, temporaryMount, volumeMount } from '../volumes/volumes'
 
 /** The label that Kubernetes copies from the node to the pod. Other labels must be read from the node. */
 const ZONE_LABEL = 'topology.kubernetes.io/zone';
-/** Since this version Kubernetes copies the zone of the node to a pod label (KEP-4742, beta and enabled in 1.35). */
-export const MINOR_WITH_ZONE_ON_POD = 35;
 /**
  * The folder on the volume in which a member stores the decision about the bootstrap. It must never change, because it
  * is on existing volumes.
  */
 const BOOTSTRAP_FOLDER = 'founding';
-
-/**
- * The variable with the name of the ConfigMap that records the bootstrap. It stays the same for the lifetime of the
- * system.
- */
-export const BOOTSTRAP_MARKER_VARIABLE = 'FOUNDING_MARKER';
 
 /** The scripts of the init container. */
 export function prepareScripts(

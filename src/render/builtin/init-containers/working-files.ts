@@ -1,13 +1,13 @@
 import { posix } from 'path';
 import { initContainerResources } from './prepare-container';
 import type * as k8s from '../../../core/manifests/k8s';
-import { markForeignTemplate } from '../../../core/manifests/write/yaml-quoting';
+import { markForeignTemplate } from '../../../core/manifests/write/foreign-templates';
 import { ComponentPlan, WorkingFilePlan, WorkloadPlan } from '../../../core/plan';
 import { orNone } from '../../../core/plan/absent';
 import { CHANGE_HINT_ANNOTATION, changeHintAnnotation } from '../annotations/change-hints';
 import { contentHash } from '../content-hash';
 import { objectMetadata } from '../manifest';
-import { podOwnerName, partName } from '../names';
+import { partName, podOwnerName, workingFilesName } from '../names';
 import { containerSecurity } from '../pods/pod-security';
 import { escapeDollars } from '../pods/variable-expansion';
 import { plainScriptText } from '../script-text';
@@ -45,11 +45,6 @@ function indexLine({ path, content, binary }: WorkingFilePlan): string {
 export function indexAndChecksumBytes(paths: string[]): number {
   const index = paths.map((path) => indexLine({ path, content: '' })).join('');
   return Buffer.byteLength(index) + CHECKSUM_LENGTH + 1;
-}
-
-/** Returns the name of the ConfigMap. `owner`: the name of the component's Job. */
-export function workingFilesName(owner: string): string {
-  return `${owner}-files`;
 }
 
 function configMapName(plan: WorkloadPlan, component: ComponentPlan): string {

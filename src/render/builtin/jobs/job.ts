@@ -1,20 +1,19 @@
 import { hasIndexes } from './indexes';
-import { riskAnnotations } from '../annotations/accepted-risks';
-import { objectMetadata } from '../manifest';
-import { podOwnerName, partName } from '../names';
 import { checkRanks } from './ranks';
 import { failingExitCodes } from './run-script';
 import { FailureFields, sweepFields } from './sweep';
 import { refuse } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
 import { ComponentPlan, SuccessPolicy, JobPlan, UpdateStrategy, WorkloadPlan } from '../../../core/plan';
+import { MINOR_WITH_SUCCESS_POLICY } from '../../../core/platform/kubernetes-version';
 import { queueLabels } from '../../queue-labels';
+import { riskAnnotations } from '../annotations/accepted-risks';
 import { changeHintAnnotation, waitsForAnnotation } from '../annotations/change-hints';
+import { objectMetadata } from '../manifest';
+import { podOwnerName, partName } from '../names';
 import { podTemplate } from '../pods/pod';
 import { durableVolumes } from '../volumes/volumes';
 
-/** Since this version, the success of chosen indexes can end a Job (KEP-3998, beta and enabled by default in 1.31). */
-export const MINOR_WITH_SUCCESS_POLICY = 31;
 /** The default of Kubernetes for `backoffLimit`. */
 const DEFAULT_BACKOFF_LIMIT = 6;
 

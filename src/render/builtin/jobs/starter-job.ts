@@ -7,7 +7,15 @@ import { helperPodOptions, withoutShadowedVariables } from '../../../core/platfo
 import { CHANGE_HINT_ANNOTATION } from '../annotations/change-hints';
 import { initContainerResources } from '../init-containers/prepare-container';
 import { Manifest, objectMetadata } from '../manifest';
-import { INSTANCE_LABEL, componentLabels, podOwnerName, partName, selectorLabels, serviceAccountName } from '../names';
+import {
+  componentLabels,
+  INSTANCE_LABEL,
+  podOwnerName,
+  selectorLabels,
+  serviceAccountName,
+  STARTER_PART,
+  starterName,
+} from '../names';
 import { egressPolicy } from '../networking/egress/policy';
 import { denyIngressPolicy } from '../networking/network-policy';
 import { mergeEnvVars } from '../pods/environment';
@@ -27,16 +35,10 @@ import { temporaryMount, temporaryVolume } from '../volumes/volumes';
  * accelerators and the quota of a queue while it waits, and a Job that is resumed in the cluster would differ from git.
  */
 
-export const STARTER_PART = 'wait';
 /** A CronJob needs a schedule even if it is suspended. This date does not exist. */
 const NEVER_SCHEDULE = { cron: '0 0 31 2 *', timeZone: 'Etc/UTC' };
 /** The exit code of start-after.sh if the earlier work has failed. */
 const EXIT_EARLIER_JOB_FAILED = 3;
-
-/** Returns the name of the Job that waits. */
-export function starterName(plan: Pick<WorkloadPlan, 'name'>): string {
-  return partName(plan, STARTER_PART);
-}
 
 function starterRbacRules(
   { apiVersion, resource, name, starter: earlierStarter }: AfterPlan,

@@ -1,9 +1,10 @@
-import { Manifest, objectMetadata } from '../manifest';
-import { partName } from '../names';
 import { PROMETHEUS_OPERATOR_API, prometheusMetadata } from './pod-monitor';
 import type * as k8s from '../../../core/manifests/k8s';
-import { embeddedYaml, markForeignTemplate } from '../../../core/manifests/write/yaml-quoting';
+import { markForeignTemplate } from '../../../core/manifests/write/foreign-templates';
+import { embeddedYaml } from '../../../core/manifests/write/yaml-quoting';
 import { AlertPlan, MonitoringPlan, ScrapeDiscovery, WorkloadPlan } from '../../../core/plan';
+import { Manifest, objectMetadata } from '../manifest';
+import { partName } from '../names';
 
 /** Formats seconds as Prometheus does: `15m`, `90s`. */
 function formatPrometheusDuration(seconds: number): string {

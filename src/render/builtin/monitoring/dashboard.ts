@@ -1,5 +1,5 @@
 import type * as k8s from '../../../core/manifests/k8s';
-import { markForeignTemplate } from '../../../core/manifests/write/yaml-quoting';
+import { markForeignTemplate } from '../../../core/manifests/write/foreign-templates';
 import { DashboardPlan, PanelKind, PanelPlan, WorkloadPlan } from '../../../core/plan';
 import { contentHash } from '../content-hash';
 import { objectMetadata } from '../manifest';

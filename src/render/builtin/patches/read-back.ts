@@ -1,5 +1,5 @@
 import type * as k8s from '../../../core/manifests/k8s';
-import { Fields } from '../../../core/manifests/value';
+import { selectsLabels } from '../../../core/manifests/node-selection';
 import {
   PdbPlan,
   ProbePlan,
@@ -541,32 +541,6 @@ function allowedEvictions({ maxUnavailable, minAvailable }: k8s.PodDisruptionBud
 }
 
 // ---- selectors
-
-/**
- * Whether a label selector matches these labels. A missing selector matches nothing, and an empty one matches
- * everything.
- */
-export function selectsLabels(selector: Fields | undefined, podLabels: Record<string, string>): boolean {
-  if (!selector) return false;
-  const matches = Object.entries(selector.matchLabels ?? {}).every(([key, value]) => podLabels[key] === value);
-  return (
-    matches &&
-    (selector.matchExpressions ?? []).every(({ key, operator, values = [] }: Fields) => {
-      switch (operator) {
-        case 'In':
-          return key in podLabels && values.includes(podLabels[key]);
-        case 'NotIn':
-          return !(key in podLabels && values.includes(podLabels[key]));
-        case 'Exists':
-          return key in podLabels;
-        case 'DoesNotExist':
-          return !(key in podLabels);
-        default:
-          return false;
-      }
-    })
-  );
-}
 
 function formatFieldValue(value: unknown): string {
   if (value === undefined) return 'nothing';

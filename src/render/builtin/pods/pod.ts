@@ -1,5 +1,3 @@
-import { escapeDollars } from './variable-expansion';
-import { contentHash } from '../content-hash';
 import { containerEnvironment, secretVariable } from './environment';
 import { exclusiveLabels } from './exclusive-placement';
 import { userTextRenderer } from './late-references';
@@ -8,10 +6,12 @@ import { withPlatformSettings } from './platform-settings';
 import { addedInitContainers, mergePodAnnotations, mergePodLabels, podSpecAdditions } from './pod-additions';
 import { withPodNameReference } from './pod-name';
 import { containerSecurity, podSecurity } from './pod-security';
+import { escapeDollars } from './variable-expansion';
 import { refuse } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
 import { ProbePlan, ComponentKind, ComponentPlan, ResourcePlan, WorkloadPlan } from '../../../core/plan';
 import { orNone } from '../../../core/plan/absent';
+import { contentHash } from '../content-hash';
 import { borrowedMount, borrowedVolume, copyFileContainer } from '../init-containers/borrowed-files';
 import { withCaBundle } from '../init-containers/ca-bundle';
 import { initStepContainers, initStepNeedsApiServer } from '../init-containers/init-step';
@@ -29,7 +29,7 @@ import { workingFilesCopy } from '../init-containers/working-files';
 import { podCommand } from '../jobs/ranks';
 import { stallProbe } from '../jobs/stall-probe';
 import { scrapeAnnotations } from '../monitoring/pod-monitor';
-import { componentLabels, serviceAccountName } from '../names';
+import { componentLabels, FILES_ANNOTATION, serviceAccountName } from '../names';
 import { byteQuantity, cpuQuantity } from '../quantity';
 import { apiAccessMount, apiAccessVolume } from '../rbac/api-access';
 import { configMapName, filesThatRestartPods } from '../volumes/config-map';
@@ -53,12 +53,6 @@ import {
   temporaryVolume,
   volumeMount,
 } from '../volumes/volumes';
-
-/**
- * The annotation with the hash of a pod's files. A pod keeps the files that it started with, so a changed file must
- * change the pod template, unless the plan excludes the file.
- */
-export const FILES_ANNOTATION = 'cdk8s-data/files';
 
 export function hasPermissions(component: ComponentPlan): boolean {
   return (component.permissions ?? []).length > 0;

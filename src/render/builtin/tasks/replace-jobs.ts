@@ -1,12 +1,9 @@
 import { FilePlan, PolicyRule, WorkloadPlan } from '../../../core/plan';
-import { COMPONENT_LABEL, currentJobConfigMapName, INSTANCE_LABEL } from '../names';
+import { COMPONENT_LABEL, currentJobConfigMapName, INSTANCE_LABEL, JOB_SELECTOR_VARIABLE } from '../names';
 import { plainScriptText } from '../script-text';
 
 /** The client for the Kubernetes API in images with bash and openssl. */
 export const OPENSSL_API_SCRIPT: FilePlan = { name: 'openssl-api.sh', content: plainScriptText('openssl-api.sh') };
-
-/** The variable with the label selector of a task's Jobs. */
-export const JOB_SELECTOR_VARIABLE = 'TASK_JOBS';
 
 /** The additions to a task whose Job deletes the Jobs of other declarations. scripts/replace-jobs.sh has the reason. */
 interface JobReplacement {

@@ -1,7 +1,7 @@
 import { KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
 import { groupByKeys } from '../../../core/manifests/lookups';
+import { selectsLabels } from '../../../core/manifests/node-selection';
 import { at, isMap, asMap, asMaps, scalarText } from '../../../core/manifests/value';
-import { selectsLabels } from '../../../render/builtin/patches/read-back';
 import { PodSet } from '../system';
 
 /** Merges maps of labels, and converts all values to text. */

@@ -3,7 +3,7 @@ import { DataRole, Skill } from '../../../core/props/decision';
 import { BUILT_IN_MECHANISM, operatorMechanism, SystemProfile, itemsIf } from '../../../support/decide/profile';
 import { Project } from '../../../support/decide/projects';
 import { rolloutRisks } from '../../../support/decide/risks';
-import { MIN_COPY_RECOVERY_POINT_SECONDS, RESTORE_STARTUP_SECONDS } from '../../../workloads/cluster/backups';
+import { MIN_COPY_RECOVERY_POINT_SECONDS, RESTORE_STARTUP_SECONDS } from '../../../workloads/cluster/backup-times';
 import { OPERATIONS as ON_OPERATOR } from '../k8ssandra/operations';
 import { OPERATIONS } from '../operations';
 

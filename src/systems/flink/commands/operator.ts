@@ -2,8 +2,7 @@ import { findStateVersionProblem } from './changes/state-compatibility';
 import { Consequence, Effect, FieldPath, KnownKind } from '../../../core/changes/known-kind';
 import { KubeObject } from '../../../core/manifests/kube-object';
 import { at, unionOfKeys, asMap, isDeepEqual } from '../../../core/manifests/value';
-import { emptySavepointPath } from '../identity';
-import { SQL_DRIVER } from '../sql/program';
+import { emptySavepointPath, SQL_DRIVER } from '../identity';
 import { EMPTY_START_EFFECT } from '../sql/query';
 
 /*

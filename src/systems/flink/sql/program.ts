@@ -20,13 +20,9 @@ import { escapeReferences } from '../../../core/props/variable-references';
 import { majorOf } from '../../../core/props/version';
 import { StreamRequest } from '../../../workloads/stream/stream-application';
 import { FlinkOptions } from '../flink-options';
+import { SQL_DRIVER } from '../identity';
 import { ResolvedProgram } from '../resolved-program';
 
-/**
- * The main class for SQL scripts in application mode, which Flink has since 2.0 (FLIP-480). It runs them with the
- * classes of the SQL gateway.
- */
-export const SQL_DRIVER = 'org.apache.flink.table.runtime.application.SqlDriver';
 /** Linux allows 128 KiB for one argument. */
 const MAX_SCRIPT_BYTES = 96 * 1024;
 /** It has a slash, and no catalog or database before it. */

@@ -71,3 +71,19 @@ export const CONFLUENT: CatalogueEntry = {
   checkedVersions: ['3.4.0'],
   testedVersions: [],
 };
+
+/**
+ * The release of Confluent Platform that contains a release of Kafka. Their patch numbers are independent. Confluent
+ * for Kubernetes 3.4 runs both. Confluent names the pair 4.3 and 8.3 in
+ * https://docs.confluent.io/operator/3.4/co-upgrade-cp.html. The pair 4.2 and 8.2 comes from its users.
+ */
+export const CONFLUENT_PLATFORM_RELEASES: Readonly<Record<string, string>> = { 4.2: '8.2', 4.3: '8.3' };
+
+/** The registry and the release in an image of Confluent Server. */
+const SERVER_IMAGE = /^(?:(.+)\/)?confluentinc\/cp-server:(\d+\.\d+)\.\d+[^/]*$/;
+
+/** Returns the release of Kafka in an image of Confluent Server, if it is known. */
+export function findKafkaRelease(image: string): string | undefined {
+  const platform = SERVER_IMAGE.exec(image)?.[2];
+  return Object.keys(CONFLUENT_PLATFORM_RELEASES).find((kafka) => CONFLUENT_PLATFORM_RELEASES[kafka] === platform);
+}

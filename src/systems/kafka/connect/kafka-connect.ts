@@ -32,8 +32,8 @@ import { resolveAcceptedRisks, requireChartNamespace, resolveConstructName } fro
 import { suggestValidSpelling } from '../../../core/props/hint-code';
 import { checkImageRegistry } from '../../../core/props/image';
 import { checkPodsProp } from '../../../core/props/pod';
+import { withResolvedTokens } from '../../../core/props/resolve-tokens';
 import { resolveResources } from '../../../core/props/resources';
-import { withResolvedTokens } from '../../../core/props/tokens';
 import { formatValue, checkWholeNumber, checkNamePart } from '../../../core/props/values';
 import { BUILTIN_RENDERER } from '../../../render/builtin/builtin-renderer';
 import { COMPONENT_LABEL, INSTANCE_LABEL, NAME_LABEL } from '../../../render/builtin/names';

@@ -1,3 +1,4 @@
+import { UPLOAD_SECONDS, MIN_ARCHIVE_TIMEOUT_SECONDS } from './archive-times';
 import { refuse } from '../../../core/guarantees/message';
 import { BackupPlan, GuaranteeFacts, WorkloadPlan } from '../../../core/plan';
 import { nearestWholeNumber } from '../../../core/props/hint-code';
@@ -8,14 +9,8 @@ import { withDrill } from '../../../workloads/cluster/drill';
 import { PlanRequest } from '../../../workloads/cluster/engine';
 import { PostgresBackupOptions } from '../postgres-options';
 
-/** An allowance for the upload of one file of the write-ahead log, which has 16 MiB. */
-const UPLOAD_SECONDS = 30;
-const MIN_ARCHIVE_TIMEOUT_SECONDS = 30;
 /** Each upload is a Python process, and they share the 1 GiB of the plugin's sidecar with a full backup. */
 const MAX_PARALLEL_WAL_UPLOADS = 8;
-
-/** The smallest `recoveryPoint` (RPO) that a WAL archive provides. */
-export const MIN_ARCHIVE_RPO_SECONDS = MIN_ARCHIVE_TIMEOUT_SECONDS + UPLOAD_SECONDS;
 
 /**
  * The longest time until the server closes a file of the write-ahead log, so that it is archived. CloudNativePG's

@@ -1,4 +1,4 @@
-import { BACKUP_STORE } from './render/backups';
+import { BACKUP_STORE } from './identity';
 import { groupKindOf } from '../../../core/manifests/kube-object';
 import { asItems, at } from '../../../core/manifests/value';
 import { BackupScheduleKind } from '../../../render/backup-schedules';

@@ -1,10 +1,10 @@
+import { SECOND_SITE } from '../../../core/manifests/decision-declaration';
 import { Failure } from '../../../core/plan';
 import { DataRole, Skill } from '../../../core/props/decision';
-import { SECOND_SITE } from '../../../core/props/decision-object';
 import { BUILT_IN_MECHANISM, operatorMechanism, SystemProfile, itemsIf } from '../../../support/decide/profile';
 import { Project } from '../../../support/decide/projects';
-import { MIN_COPY_RECOVERY_POINT_SECONDS, RESTORE_STARTUP_SECONDS } from '../../../workloads/cluster/backups';
-import { MIN_ARCHIVE_RPO_SECONDS } from '../backups/backups';
+import { MIN_COPY_RECOVERY_POINT_SECONDS, RESTORE_STARTUP_SECONDS } from '../../../workloads/cluster/backup-times';
+import { MIN_ARCHIVE_RPO_SECONDS } from '../backups/archive-times';
 import { OPERATIONS as ON_OPERATOR } from '../cloudnative-pg/operations';
 import { OPERATIONS } from '../operations';
 

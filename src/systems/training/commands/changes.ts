@@ -1,12 +1,11 @@
 import { Effect } from '../../../core/changes/known-kind';
 import { SystemChange } from '../../../core/changes/system-change';
 import { KubeObject, labelOf, objectNameOf } from '../../../core/manifests/kube-object';
+import { podTemplatesIn } from '../../../core/manifests/pod-specs';
 import { at, isMap } from '../../../core/manifests/value';
 import { sortedJson } from '../../../render/builtin/content-hash';
-import { workingFilesName } from '../../../render/builtin/init-containers/working-files';
 import { isLibraryObject } from '../../../render/builtin/library-objects';
-import { INSTANCE_LABEL } from '../../../render/builtin/names';
-import { podTemplatesIn } from '../../../workloads/grantees/pod-templates';
+import { INSTANCE_LABEL, workingFilesName } from '../../../render/builtin/names';
 import { CONTINUES_LABEL } from '../../../workloads/training/continues';
 
 /*

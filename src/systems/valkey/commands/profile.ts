@@ -1,7 +1,7 @@
 import { DataRole, Skill } from '../../../core/props/decision';
 import { BUILT_IN_MECHANISM, SystemProfile, itemsIf } from '../../../support/decide/profile';
 import { rolloutRisks } from '../../../support/decide/risks';
-import { MIN_COPY_RECOVERY_POINT_SECONDS, RESTORE_STARTUP_SECONDS } from '../../../workloads/cluster/backups';
+import { MIN_COPY_RECOVERY_POINT_SECONDS, RESTORE_STARTUP_SECONDS } from '../../../workloads/cluster/backup-times';
 import { operations } from '../operations';
 import { MAX_REPLICAS } from '../replication';
 

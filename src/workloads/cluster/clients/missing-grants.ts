@@ -9,13 +9,14 @@ import { TlsRequirement } from './tls-requirement';
 import { Problem, createWarnOnce } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
 import { groupByKeys, memoize } from '../../../core/manifests/lookups';
+import { selectsLabels } from '../../../core/manifests/node-selection';
+import { podTemplatesIn } from '../../../core/manifests/pod-specs';
 import { asItems, asMap } from '../../../core/manifests/value';
 import { oncePerSynthesis } from '../../../core/manifests/write/single-validation';
-import { selectsLabels } from '../../../render/builtin/patches/read-back';
 import { GrantedValue, Grantee, GranteeContainer } from '../../grantees/grantee';
 import { belongsToLibrary, isHelmTest } from '../../grantees/grantees';
 import { toKubeLabelSelector } from '../../grantees/label-selector';
-import { KINDS_WITHOUT_PODS, objectNamespace, podTemplatesIn } from '../../grantees/pod-templates';
+import { KINDS_WITHOUT_PODS, objectNamespace } from '../../grantees/pod-templates';
 
 /*
  * A chart gives the same values to all its containers, but a grant reaches only the chosen ones. The others would fail

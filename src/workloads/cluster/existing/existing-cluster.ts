@@ -24,7 +24,7 @@ import { resolveAcceptedRisks, requireChartNamespace, resolveConstructName } fro
 import { checkImage, checkImageRegistry } from '../../../core/props/image';
 import { imageName, IMAGES } from '../../../core/props/known-images';
 import { checkPodsProp, IDENTITY_FIELDS, MAIN_POD_FIELDS, refusePodFields } from '../../../core/props/pod';
-import { withResolvedTokens } from '../../../core/props/tokens';
+import { withResolvedTokens } from '../../../core/props/resolve-tokens';
 import { riskAnnotations } from '../../../render/builtin/annotations/accepted-risks';
 import { BUILTIN_RENDERER } from '../../../render/builtin/builtin-renderer';
 import { workloadLabels } from '../../../render/builtin/names';

@@ -10,7 +10,8 @@ import { isAddressRange, addressRangesCode } from '../../../core/props/address-r
 import { requireChartNamespace } from '../../../core/props/construct';
 import { nearestWholeNumber, suggestValidSpelling } from '../../../core/props/hint-code';
 import { isObjectName } from '../../../core/props/object-name';
-import { registerIfToken, withResolvedTokens } from '../../../core/props/tokens';
+import { withResolvedTokens } from '../../../core/props/resolve-tokens';
+import { registerIfToken } from '../../../core/props/tokens';
 import { formatValue, formatPropCode } from '../../../core/props/values';
 import { CA_KEY } from '../../../render/builtin/init-containers/ca-bundle';
 import { MANAGED_BY_LABEL, MANAGED_BY_VALUE } from '../../../render/builtin/names';

@@ -5,7 +5,8 @@ import { ApiObject, App, AppProps, Chart, Size, Yaml, YamlOutputType } from 'cdk
 import * as fc from 'fast-check';
 import { parse } from 'yaml';
 import { AzureDiskClass, DataStorage, KafkaCluster, KafkaVersion, Metrics, Scrape } from '../../../../src';
-import { markForeignTemplate, runWithSafeQuoting } from '../../../../src/core/manifests/write/yaml-quoting';
+import { markForeignTemplate } from '../../../../src/core/manifests/write/foreign-templates';
+import { runWithSafeQuoting } from '../../../../src/core/manifests/write/yaml-quoting';
 
 const written = (document: unknown) => runWithSafeQuoting(() => Yaml.stringify(document));
 

@@ -1,5 +1,5 @@
 import { App, Chart, JsonPatch } from 'cdk8s';
-import { PATCHED_ANNOTATION } from '../../../../src/core/manifests/write/planned-object';
+import { PATCHED_ANNOTATION } from '../../../../src/core/manifests/kube-object';
 import { Domain, UpdateStrategy, WorkloadPlan } from '../../../../src/core/plan';
 import { BuiltinWorkload } from '../../../../src/render/builtin/builtin-workload';
 import { cache, cassandra, flink, kafka, training } from '../../../fixtures/plans';

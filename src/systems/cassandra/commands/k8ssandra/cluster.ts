@@ -6,7 +6,7 @@ import { at, Fields, asMaps, isDeepEqual } from '../../../../core/manifests/valu
 import { isReplacedBy } from '../../../../operators/custom-resources/replaced-cluster';
 import { SpecChange } from '../../../../operators/custom-resources/spec-change';
 import { parseQuantity } from '../../../../render/builtin/quantity';
-import { REPLICATION_ANNOTATION, DELETE_PVC_ANNOTATION, RESIZE_PVC_ANNOTATION } from '../../k8ssandra/render/names';
+import { REPLICATION_ANNOTATION, DELETE_PVC_ANNOTATION, RESIZE_PVC_ANNOTATION } from '../../k8ssandra/identity';
 
 const ROLLING_RESTART = 'the operator restarts the members rack by rack, one at a time';
 const NEW_CLUSTER_REMEDY = 'keep the old value, or create another cluster and move the data';

@@ -1,6 +1,6 @@
 import { managementSecret, serverSecret } from './certificates';
 import { medusaSpec, findMedusaStore } from './medusa';
-import { REPLICATION_ANNOTATION, DELETE_PVC_ANNOTATION, PORTS, RESIZE_PVC_ANNOTATION } from './names';
+import { PORTS } from './names';
 import { racks, canShareNodes } from './racks';
 import { needsReaper, REAPER, reaperSpec } from './reaper';
 import { cassandraYaml, jvmOptions } from './settings';
@@ -26,6 +26,7 @@ import { byteQuantity } from '../../../../render/builtin/quantity';
 import { serviceAccount } from '../../../../render/builtin/rbac/service-account';
 import { addedMounts, addedVolumes } from '../../../../render/builtin/volumes/pod-mounts';
 import { DATACENTER, TLS_PATH } from '../../identity';
+import { REPLICATION_ANNOTATION, DELETE_PVC_ANNOTATION, RESIZE_PVC_ANNOTATION } from '../identity';
 
 /**
  * The containers that the operator creates. Sources: pkg/reconciliation/construct_podtemplatespec.go of cass-operator,

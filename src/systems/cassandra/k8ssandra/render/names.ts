@@ -1,18 +1,10 @@
 import { WorkloadPlan } from '../../../../core/plan';
-import { FIXED_ANNOTATION_PREFIX } from '../../../../render/builtin/annotations/member-state';
 import { operatorRoles } from '../../operator-plan';
 
 /*
  * The names that the operators derive: apis/cassandra/v1beta1/cassandradatacenter_types.go of cass-operator,
  * pkg/reaper/resource.go of k8ssandra-operator.
  */
-
-/** Annotations of a datacenter: whether its PVCs are deleted with it, and whether they may grow. */
-export const DELETE_PVC_ANNOTATION = 'cassandra.datastax.com/delete-pvc';
-export const RESIZE_PVC_ANNOTATION = 'cassandra.datastax.com/allow-storage-changes';
-
-/** The library's annotation with the number of copies of each row, as on a StatefulSet. */
-export const REPLICATION_ANNOTATION = `${FIXED_ANNOTATION_PREFIX}replicationFactor`;
 
 /** The ports of a member. The operator gives them these names. */
 export const PORTS = { 'native': 9042, 'internode': 7000, 'mgmt-api-http': 8080, 'metrics': 9000, 'grpc': 50051 };

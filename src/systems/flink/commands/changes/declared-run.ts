@@ -9,19 +9,19 @@ import {
 } from '../../../../workloads/stream/changes/stream-state';
 import { compareReleases } from '../../../../workloads/stream/release-number';
 import {
+  emptySavepointPath,
   FACTS_FILE,
   GUARD,
   IGNORE_UNCLAIMED_VARIABLE,
   LEADER,
-  emptySavepointPath,
   RELEASE_VARIABLE,
   RESTORE_VARIABLE,
   savepointRecordName,
+  SQL_DRIVER,
   WORKER,
 } from '../../identity';
 import { IGNORE_UNCLAIMED_KEY } from '../../run';
 import { claimsRestoredState } from '../../settings';
-import { SQL_DRIVER } from '../../sql/program';
 
 /**
  * A run of a stream processor, as its manifests describe it: the Job of its JobManagers, or the operator's object.

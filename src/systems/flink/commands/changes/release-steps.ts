@@ -1,7 +1,7 @@
 import { DeclaredRun } from './declared-run';
 import { ChangedField } from '../../../../core/changes/system-change';
 import { stringifyJson } from '../../../../core/manifests/json-text';
-import { workingFilesName } from '../../../../render/builtin/init-containers/working-files';
+import { workingFilesName } from '../../../../render/builtin/names';
 import { deriveJobId, LEADER, RELEASE_VARIABLE, WORKER } from '../../identity';
 
 /** The ends of the paths with the number of the release, and with the hash of files that are compared themselves. */

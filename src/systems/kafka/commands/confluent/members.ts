@@ -6,8 +6,7 @@ import { compareMinors } from '../../../../core/props/version';
 import { isReplacedBy } from '../../../../operators/custom-resources/replaced-cluster';
 import { SpecChange } from '../../../../operators/custom-resources/spec-change';
 import { parseQuantity } from '../../../../render/builtin/quantity';
-import { GROUP } from '../../confluent/release';
-import { findKafkaRelease } from '../../confluent/render/images';
+import { findKafkaRelease, GROUP } from '../../confluent/release';
 import { describeLowerBrokerLimit } from '../../settings/record-size';
 import { brokerRetentionLosses } from '../changes/broker-settings';
 

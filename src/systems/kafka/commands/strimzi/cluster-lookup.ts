@@ -1,7 +1,7 @@
 import { groupKindOf, KubeObject, labelOf, objectNameOf } from '../../../../core/manifests/kube-object';
 import { groupByKeys, memoize } from '../../../../core/manifests/lookups';
 import { at, Fields, asMap, asMaps } from '../../../../core/manifests/value';
-import { STRIMZI_CLUSTER_LABEL } from '../../strimzi/render/names';
+import { STRIMZI_CLUSTER_LABEL } from '../../strimzi/identity';
 
 const KAFKA = 'kafka.strimzi.io/Kafka';
 

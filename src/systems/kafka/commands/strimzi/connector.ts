@@ -1,7 +1,7 @@
 import { Effect, KnownKind } from '../../../../core/changes/known-kind';
 import { KubeObject, labelOf, objectNameOf } from '../../../../core/manifests/kube-object';
 import { at, Fields, asMap } from '../../../../core/manifests/value';
-import { STRIMZI_CLUSTER_LABEL } from '../../strimzi/render/names';
+import { STRIMZI_CLUSTER_LABEL } from '../../strimzi/identity';
 import {
   connectorSettingChanges,
   isRenamedConnector,

@@ -4,7 +4,7 @@ import { KubeObject, objectNameOf } from '../../../../core/manifests/kube-object
 import { at, Fields, asMap, asMaps, isDeepEqual } from '../../../../core/manifests/value';
 import { isReplacedBy } from '../../../../operators/custom-resources/replaced-cluster';
 import { BROKER_MAX_BATCH_KEY, describeLowerBrokerLimit } from '../../settings/record-size';
-import { POOLS_ANNOTATION } from '../../strimzi/render/kafka';
+import { POOLS_ANNOTATION } from '../../strimzi/identity';
 import { brokerRetentionLosses } from '../changes/broker-settings';
 
 const LISTENERS_PATH = ['spec', 'kafka', 'listeners'];

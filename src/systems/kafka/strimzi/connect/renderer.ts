@@ -11,8 +11,8 @@ import { WORKER } from '../../connect/identity';
 import { WorkersRequest } from '../../connect/workers-plan';
 import { KafkaUser } from '../../kafka-user';
 import { FREE_FIELDS } from '../free-fields';
+import { STRIMZI_CLUSTER_LABEL } from '../identity';
 import { metricsObjects } from '../render/metrics';
-import { STRIMZI_CLUSTER_LABEL } from '../render/names';
 import { checkPodOptions } from '../render/pods';
 
 /** The longest name for which Strimzi's Service `<name>-connect-api` is valid. */

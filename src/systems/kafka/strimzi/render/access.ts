@@ -1,7 +1,8 @@
-import { checkUserName, STRIMZI_CLUSTER_LABEL, userObjectName } from './names';
+import { checkUserName, userObjectName } from './names';
 import { WorkloadPlan } from '../../../../core/plan';
 import { Access } from '../../../../render/access';
 import { EgressSource } from '../../../../render/builtin/networking/egress/policy';
+import { STRIMZI_CLUSTER_LABEL } from '../identity';
 
 /** The label that selects the brokers of a cluster. */
 export const BROKER_POD_LABELS = { 'strimzi.io/kind': 'Kafka', 'strimzi.io/broker-role': 'true' };

@@ -1,7 +1,7 @@
 import { BROKER_POD_LABELS } from './access';
 import { kafkaResource, hasCruiseControl } from './kafka';
 import { metricsObjects } from './metrics';
-import { checkStrimziNames, STRIMZI_CLUSTER_LABEL } from './names';
+import { checkStrimziNames } from './names';
 import { nodePool } from './node-pool';
 import { checkPlan } from './plan-check';
 import { rebalanceTemplate } from './rebalance';
@@ -10,6 +10,7 @@ import { retainsData, withPruneProtection } from '../../../../operators/custom-r
 import { Manifest } from '../../../../render/builtin/manifest';
 import { clientServices } from '../../../../render/builtin/networking/service';
 import { freeSpaceScripts } from '../../server/full-volumes';
+import { STRIMZI_CLUSTER_LABEL } from '../identity';
 
 /**
  * Renders a Kafka plan as Strimzi's custom resources, with a Service under the name that clients use.

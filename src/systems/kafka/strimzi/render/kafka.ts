@@ -14,6 +14,7 @@ import { contentHash } from '../../../../render/builtin/content-hash';
 import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
 import { withContainerLimits } from '../../../../render/builtin/pods/limits';
 import { resourceRequirements } from '../../../../render/builtin/pods/pod';
+import { POOLS_ANNOTATION } from '../identity';
 
 const formatGoals = (...names: string[]) =>
   names.map((name) => `com.linkedin.kafka.cruisecontrol.analyzer.goals.${name}Goal`).join(',');
@@ -66,9 +67,6 @@ function goalsForFewZones(
 const ENTITY_OPERATOR_RESOURCES = { cpuMillis: 100, memoryBytes: 512 * 1024 * 1024 };
 /** Resources of Cruise Control, which keeps the load of all partitions for one hour in memory. */
 const CRUISE_CONTROL_RESOURCES = { cpuMillis: 100, memoryBytes: 1024 * 1024 * 1024 };
-
-/** The annotation of the StrimziPodSets with a hash of the node pools. */
-export const POOLS_ANNOTATION = 'cdk8s-data/pools';
 
 /**
  * Renders the Kafka resource, with all settings that don't belong to a pool. Strimzi reports a changed pool as observed

@@ -1,4 +1,3 @@
-import { STRIMZI_CLUSTER_LABEL } from './names';
 import type * as k8s from '../../../../core/manifests/k8s';
 import { Credentials, EndpointPlan, EndpointRole, ExposureType, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
@@ -6,6 +5,7 @@ import { compareVersions } from '../../../../core/props/version';
 import { serviceDnsNames } from '../../../../render/builtin/names';
 import { exposureAnnotations } from '../../../../render/builtin/networking/exposed-service';
 import { resolveEndpointTarget } from '../../../../render/builtin/networking/service';
+import { STRIMZI_CLUSTER_LABEL } from '../identity';
 
 /** The authentication types in Strimzi's notation. */
 const AUTHENTICATION: Record<Credentials, { type: string } | undefined> = {

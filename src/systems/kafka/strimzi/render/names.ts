@@ -2,14 +2,12 @@ import { refuse } from '../../../../core/guarantees/message';
 import { WorkloadPlan } from '../../../../core/plan';
 import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
 import { checkWorkloadName } from '../../../../render/builtin/names';
+import { STRIMZI_CLUSTER_LABEL } from '../identity';
 
 /**
  * The names of objects with Strimzi. Pools, topics and users are objects of the namespace, so all names
  * contain the cluster's name, and two clusters in one namespace never share an object.
  */
-
-/** The label with the name of the Kafka resource to which an object belongs. */
-export const STRIMZI_CLUSTER_LABEL = 'strimzi.io/cluster';
 
 /** The longest label value, host name or Service name. */
 const MAX_LABEL_LENGTH = 63;

@@ -12,11 +12,11 @@ import { envVars } from '../../../../render/builtin/pods/environment';
 import { withContainerLimits } from '../../../../render/builtin/pods/limits';
 import { archiveFolder } from '../../backups/backups';
 import { SETUP_ROLE } from '../../identity';
+import { BACKUP_STORE } from '../identity';
 
 /* Backups with the barman plugin: https://cloudnative-pg.io/plugin-barman-cloud/docs/usage/ */
 
 const PLUGIN = 'barman-cloud.cloudnative-pg.io';
-export const BACKUP_STORE = 'backups';
 const RESTORE_STORE = 'restore';
 export const OTHER_SITE_STORE = 'other-site';
 /**

@@ -1,5 +1,6 @@
 import { WorkloadPlan } from '../../../../core/plan';
 import { SETUP_ROLE } from '../../identity';
+import { CLOSED_SCHEMA } from '../identity';
 
 /*
  * After the loss of the Kubernetes cluster, the operator initializes an empty database even if the store has the
@@ -10,11 +11,6 @@ import { SETUP_ROLE } from '../../identity';
  * The setup Job then opens it (open-cluster.sh). Clusters that exist already, or that start from a backup, don't run
  * these statements.
  */
-
-/**
- * The schema, in the database `postgres`, that exists while the cluster is closed. open-cluster.sh has the same name.
- */
-export const CLOSED_SCHEMA = 'cdk8s_data_closed';
 
 /**
  * Each login fails, because this setting names a library that does not exist. The name is the error that clients see.

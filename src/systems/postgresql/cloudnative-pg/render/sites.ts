@@ -1,17 +1,12 @@
-import { BACKUP_STORE, externalCluster, OTHER_SITE_STORE } from './backups';
+import { externalCluster, OTHER_SITE_STORE } from './backups';
 import { PairState, SitePairPlan, WorkloadPlan } from '../../../../core/plan';
 import { SETUP_ROLE } from '../../identity';
+import { BACKUP_STORE, STATE_ANNOTATION } from '../identity';
 
 /*
  * The distributed topology, through the stores alone:
  * https://cloudnative-pg.io/docs/1.30/replica_cluster#distributed-topology
  */
-
-/**
- * The annotation of the Cluster with the `PairState`. `check` needs it, because the fields of one site don't show the
- * role of the other.
- */
-export const STATE_ANNOTATION = 'cdk8s-data/sites';
 
 export function siteAnnotations({ pair }: WorkloadPlan): Record<string, string> {
   return pair ? { [STATE_ANNOTATION]: pair.state } : {};

@@ -8,7 +8,7 @@ import { SpecChange } from '../../../../operators/custom-resources/spec-change';
 import { HOLD_ANNOTATION } from '../../../../render/builtin/annotations/change-hints';
 import { parseQuantity } from '../../../../render/builtin/quantity';
 import { parseDatabaseImage } from '../../../database-images';
-import { CLOSED_SCHEMA } from '../../cloudnative-pg/render/closed-start';
+import { CLOSED_SCHEMA } from '../../cloudnative-pg/identity';
 import { isGrantsRole, TRIGGER_ROLE } from '../../identity';
 import { isReloadable } from '../../settings/known-settings';
 import { isSchemaGroup, lostGroups } from '../changes/groups';

@@ -3,7 +3,7 @@ import { annotationOf, KubeObject, objectNameOf } from '../../../../core/manifes
 import { at, asMap } from '../../../../core/manifests/value';
 import { PairState } from '../../../../core/plan';
 import { SpecChange } from '../../../../operators/custom-resources/spec-change';
-import { STATE_ANNOTATION } from '../../cloudnative-pg/render/sites';
+import { STATE_ANNOTATION } from '../../cloudnative-pg/identity';
 import { parseDemotionToken } from '../../sites/demotion-token';
 
 /*

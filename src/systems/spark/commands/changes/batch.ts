@@ -1,8 +1,7 @@
 import { Effect } from '../../../../core/changes/known-kind';
 import { DeclaredSystem, SystemChange } from '../../../../core/changes/system-change';
 import { at } from '../../../../core/manifests/value';
-import { workingFilesName } from '../../../../render/builtin/init-containers/working-files';
-import { starterName } from '../../../../render/builtin/jobs/starter-job';
+import { starterName, workingFilesName } from '../../../../render/builtin/names';
 import { DRIVER } from '../../identity';
 
 type JobChange = Pick<SystemChange, 'effect' | 'is' | 'path' | 'remedy' | 'was'>;

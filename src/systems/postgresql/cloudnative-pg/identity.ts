@@ -1,0 +1,12 @@
+export const BACKUP_STORE = 'backups';
+
+/**
+ * The schema, in the database `postgres`, that exists while the cluster is closed. open-cluster.sh has the same name.
+ */
+export const CLOSED_SCHEMA = 'cdk8s_data_closed';
+
+/**
+ * The annotation of the Cluster with the `PairState`. `check` needs it, because the fields of one site don't show the
+ * role of the other.
+ */
+export const STATE_ANNOTATION = 'cdk8s-data/sites';
