@@ -10,13 +10,11 @@ import { isPodSelection, SelectedGrantee } from './selected-grantee';
 import { InvalidValue, refuse } from '../../core/guarantees/message';
 import { podTemplatesIn } from '../../core/manifests/pod-specs';
 import { at } from '../../core/manifests/value';
+import { globMatcher } from '../../core/props/glob';
 import { formatValue } from '../../core/props/values';
 
 /** The call that a message is about. */
 export type CallSite = Pick<InvalidValue, 'path' | 'what'>;
-
-/** Among the names of workloads, it stands for all but Helm's tests. */
-const ALL_WORKLOADS = '*';
 
 /** A construct has one grantee for the grants of all clusters. */
 const granteeByConstruct = new WeakMap<IConstruct, Grantee>();
@@ -92,6 +90,12 @@ export function isGrantableWorkload(object: ApiObject): boolean {
   return !belongsToLibrary(object) && podTemplatesIn(object.toJson()).length > 0;
 }
 
+/** Whether the program's own pods end after their work: those of a Job, a CronJob, or a Pod that is not restarted. */
+export function runsToCompletion({ object }: Grantee): boolean {
+  if (object?.kind === 'Pod') return (at(object.toJson(), 'spec', 'restartPolicy') ?? 'Always') !== 'Always';
+  return object?.kind === 'Job' || object?.kind === 'CronJob';
+}
+
 export function isHelmTest(manifest: object): boolean {
   return /\btest\b/.test(at(manifest, 'metadata', 'annotations', 'helm.sh/hook') ?? '');
 }
@@ -107,10 +111,16 @@ function chooseWorkloads(call: CallSite, { node }: IConstruct, workloads: ApiObj
   if (names === undefined && withoutTests.length === 1) return withoutTests;
   const candidates = withoutTests.length > 0 ? withoutTests : workloads;
   const listed = candidates.map(({ kind, name }) => `${kind} ${name}`).join(', ');
-  const change = `write { workloads: ['${ALL_WORKLOADS}'] } for all of them, or list the names of those that need the grant`;
+  const change = "write { workloads: ['*'] } for all of them, or list the names of those that need the grant";
   if (names === undefined) refuse({ ...call, problem: `${node.path} has several workloads: ${listed}`, change });
-  const isKnown = (name: string) => name === ALL_WORKLOADS || workloads.some((object) => object.name === name);
-  if (names.length === 0 || !names.every(isKnown)) {
+  // Only its name chooses one of Helm's tests.
+  const matches = names.map((name) => {
+    const named = workloads.filter((object) => object.name === name);
+    if (named.length > 0) return named;
+    const isMatch = globMatcher(name, true);
+    return candidates.filter((object) => isMatch(object.name));
+  });
+  if (names.length === 0 || matches.some(({ length }) => length === 0)) {
     refuse({
       ...call,
       got: `the workloads ${formatValue(names)}`,
@@ -118,9 +128,8 @@ function chooseWorkloads(call: CallSite, { node }: IConstruct, workloads: ApiObj
       change,
     });
   }
-  return workloads.filter(
-    (object) => names.includes(object.name) || (names.includes(ALL_WORKLOADS) && candidates.includes(object)),
-  );
+  const chosen = new Set(matches.flat());
+  return workloads.filter((object) => chosen.has(object));
 }
 
 function refuseWithoutPods(call: CallSite, got: string): never {

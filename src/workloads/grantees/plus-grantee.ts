@@ -11,9 +11,12 @@ import {
 } from 'cdk8s-plus-27';
 import { Construct } from 'constructs';
 import { GrantedFolder, GrantedValue, Grantee, GranteeContainer } from './grantee';
+import { changePodTemplates } from './pod-templates';
 import { memoize } from '../../core/manifests/lookups';
+import { asItems } from '../../core/manifests/value';
 import { MIB } from '../../core/props/bytes';
 import { chartNamespace } from '../../core/props/construct';
+import { referencedNames } from '../../core/props/variable-references';
 import { MAX_CA_BYTES } from '../../render/builtin/init-containers/ca-bundle';
 import { escapeDollars } from '../../render/builtin/pods/variable-expansion';
 import { secretItems } from '../../render/builtin/volumes/volumes';
@@ -69,9 +72,25 @@ export class PlusGrantee implements Grantee {
         for (const folder of folders) container.mount(folder.path, this.findOrCreateVolume(folder), { readOnly: true });
       },
       setVariables: (variables) => {
+        const ownTexts = Object.values(container.env.variables).flatMap(({ value }) => value ?? []);
+        const referenced = referencedNames(...ownTexts.map(String)).filter((name) => Object.hasOwn(variables, name));
+        if (referenced.length > 0) this.moveToFront(container.name, referenced);
         for (const [name, value] of Object.entries(variables)) container.env.addVariable(name, envValue(value));
       },
     };
+  }
+
+  /**
+   * Kubernetes replaces `$(PGHOST)` only after that variable, and cdk8s-plus can only append. Variables to which none
+   * refers stay where they are, so that their pods don't restart.
+   */
+  private moveToFront(containerName: string, names: string[]): void {
+    changePodTemplates(this.object, ({ spec }) => {
+      const container = [...asItems(spec.containers), ...asItems(spec.initContainers)].find(
+        ({ name }) => name === containerName,
+      );
+      container?.env?.sort((a, b) => Number(names.includes(b.name)) - Number(names.includes(a.name)));
+    });
   }
 
   /** Returns the volume of a folder. It is created once, because cdk8s-plus refuses two objects for one volume. */

@@ -268,6 +268,15 @@ describe('the workloads of a chart', () => {
     expect(find(chart, 'Pod').spec).toEqual(POD);
   });
 
+  test('are chosen by patterns, which omit tests, and must each match one', () => {
+    const chart = shop();
+    const [cache, wiki] = [valkey(chart), include(chart, helmTest, ...three)];
+    expect(() => cache.grantFullAccess(wiki, { workloads: ['wiki-w*', 'wiki-t*'] })).toThrow('expected some of those');
+    cache.grantFullAccess(wiki, { workloads: ['wiki-w*'] });
+    const users = three.map(({ metadata }) => variables(podOf(chart, metadata.name).containers[0]).VALKEY_USERNAME);
+    expect(users).toEqual(['wiki', 'wiki', undefined]);
+  });
+
   test('include a test that is named beside all others', () => {
     const chart = shop();
     valkey(chart).grantFullAccess(include(chart, helmTest, ...three), { workloads: ['*', 'wiki-test'] });

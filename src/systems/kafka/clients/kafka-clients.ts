@@ -15,6 +15,7 @@ import { memoize } from '../../../core/manifests/lookups';
 import { DestinationPlan, GuaranteeFacts } from '../../../core/plan';
 import { IClusterOperator } from '../../../render/operator/cluster-operator';
 import { ClusterUsers } from '../../../workloads/cluster/clients/cluster-users';
+import { hasPassword } from '../../../workloads/cluster/clients/connection-secrets';
 import { Connection } from '../../../workloads/cluster/clients/grant-values';
 import { ClusterName, crossNamespaceName } from '../../../workloads/cluster/clients/secret-copies';
 import { declaredContents } from '../../../workloads/cluster/declared-contents';
@@ -122,8 +123,8 @@ export class KafkaClients {
   }
 
   /**
-   * Connects a workload. Java clients read files, so only a grant with `secret` or `variables` needs the values of its
-   * connection.
+   * Connects a workload. Java clients read files, so only a grant with `secret`, `environment` or `variables` needs
+   * the values of its connection.
    */
   public grant(workload: IConstruct, options: KafkaGrantOptions = {}, group?: string): KafkaUser {
     if (options.variablePrefix !== undefined && options.variables === undefined) {
@@ -134,11 +135,15 @@ export class KafkaClients {
         change: 'add variables: KafkaVariables.LIBRDKAFKA or KafkaVariables.SPRING_BOOT, or remove variablePrefix',
       });
     }
-    if (options.secret === undefined && options.variables === undefined) return this.users.grant(workload, options);
+    if ((options.secret ?? options.environment ?? options.variables) === undefined)
+      return this.users.grant(workload, options);
     return this.users.grant(workload, {
       ...options,
       connection: (user, caFile) => {
-        if (options.secret !== undefined) this.checkHasPassword(workload, user);
+        if (options.secret !== undefined) this.checkHasPassword(workload, user, 'secret');
+        if (Object.values(options.environment ?? {}).some(hasPassword)) {
+          this.checkHasPassword(workload, user, 'a password in environment');
+        }
         // `secret.caFile` replaces the usual path.
         const isDefaultPath = caFile === this.users.clients.caFile;
         return this.grantConnection(user, isDefaultPath ? this.caFile(user) : caFile, options, group);
@@ -214,15 +219,15 @@ export class KafkaClients {
     };
   }
 
-  private checkHasPassword(workload: IConstruct, { userName, authentication }: KafkaUser): void {
+  private checkHasPassword(workload: IConstruct, { userName, authentication }: KafkaUser, option: string): void {
     if (authentication.password) return;
     const { existing } = this.facts;
     refuse({
       path: this.cluster.node.path,
       what: `grant(${workload.node.path})`,
-      problem: `secret needs a user with a password, but '${userName}' has ${existing ? 'none' : 'a certificate'}`,
+      problem: `${option} needs a user with a password, but '${userName}' has ${existing ? 'none' : 'a certificate'}`,
       change: existing
-        ? 'remove secret, or give the cluster a login with a password'
+        ? `remove ${option}, or give the cluster a login with a password`
         : `write user: cluster.addUser('${userName}', { authentication: KafkaAuthentication.scram() }) in the workload's first grant`,
     });
   }

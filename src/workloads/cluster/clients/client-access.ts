@@ -184,6 +184,16 @@ export class ClientAccess<User extends ClientUser> {
     this.egress.allow(pods, this.portsOf(user));
   }
 
+  /** Admits the pods of a grant. `destinations`: another address of an existing server. */
+  public admitGrantee(grantee: Grantee, user: User, destinations?: ClientPods['destinations']): void {
+    const { namespaceName } = this.locateWorkload(grantee);
+    const { inForeignNamespace } = grantee;
+    this.admitClient(
+      { peer: grantee.peer(), namespaceName, name: user.userName, inForeignNamespace, destinations },
+      user,
+    );
+  }
+
   private portsOf(user?: User): number[] {
     return [this.protocol.port(user), ...(this.protocol.morePorts ?? [])];
   }
@@ -222,11 +232,9 @@ export class ClientAccess<User extends ClientUser> {
       ? this.configMapInClusterNamespace(user)
       : this.configMapInOtherNamespace(location, user);
     const { namespaceName } = location;
-    const { inForeignNamespace } = grantee;
-    const pods = { peer: grantee.peer(), namespaceName, name: user.userName, inForeignNamespace };
-    this.admitClient(pods, user);
+    this.admitGrantee(grantee, user);
     this.grantRecorder.namespaces.add(namespaceName);
-    if (grantee.isSelection) this.grantRecorder.addPeer(pods.peer);
+    if (grantee.isSelection) this.grantRecorder.addPeer(grantee.peer());
     if (isDeclaredCluster(this.cluster)) {
       this.grantRecorder.addSecretKey(namespaceName, secrets.secretName, user._credentials.password);
     }

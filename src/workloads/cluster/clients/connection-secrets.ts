@@ -58,10 +58,7 @@ export class ConnectionSecrets {
   public add(call: CallSite, secretName: string, key: string, user: ClientUser, text: string): void {
     if (this.keys.size === 0) this.onFirstKey?.();
     const { _credentials: credentials } = user;
-    if (
-      credentials.kind === Credentials.NONE &&
-      [PASSWORD_PLACEHOLDER, ENCODED_PASSWORD_PLACEHOLDER].some((part) => text.includes(part))
-    ) {
+    if (credentials.kind === Credentials.NONE && hasPassword(text)) {
       refuse({
         ...call,
         problem: `the key ${key} of the Secret ${secretName} needs a password, but the user '${user.userName}' has no login`,
@@ -181,14 +178,29 @@ export function resolveSecretKeys(
         change,
       });
     }
-    warnOfDollarPassword(call, key, text);
-    return [
-      key,
-      text.replace(/(?<!\$)\{([a-zA-Z]+)\}/g, (placeholder, name) =>
-        resolvePlaceholder(call, placeholder, name, values),
-      ),
-    ];
+    return [key, fillPlaceholders(call, 'secret.keys', key, text, values)];
   });
+}
+
+/** Returns the text of a key in an option, with all values but the credentials filled in. */
+export function fillPlaceholders(
+  call: CallSite,
+  option: string,
+  key: string,
+  text: string,
+  values: ConnectionValues,
+): string {
+  warnOfDollarPassword(call, `${key} of ${option}`, text);
+  return text.replace(/(?<!\$)\{([a-zA-Z]+)\}/g, (_, name) => resolvePlaceholder(call, option, name, values));
+}
+
+export function hasPassword(text: string): boolean {
+  return text.includes(PASSWORD_PLACEHOLDER) || text.includes(ENCODED_PASSWORD_PLACEHOLDER);
+}
+
+/** Whether a text has a placeholder that only the Job can replace. */
+export function hasCredentials(text: string): boolean {
+  return hasPassword(text) || text.includes(SECRET_USERNAME) || text.includes(ENCODED_SECRET_USERNAME);
 }
 
 /**
@@ -200,13 +212,14 @@ function warnOfDollarPassword(call: CallSite, key: string, text: string): void {
   if (placeholder === undefined) return;
   warn('grant/dollar-before-password', {
     ...call,
-    problem: `$${placeholder} in the key ${key} of secret.keys becomes a dollar sign and the password`,
+    problem: `$${placeholder} in the key ${key} becomes a dollar sign and the password`,
     change: `write ${placeholder} for the password alone, or another name such as \${PASSWORD} for a variable`,
   });
 }
 
-function resolvePlaceholder(call: CallSite, placeholder: string, name: string, values: ConnectionValues): string {
-  if ([PASSWORD_PLACEHOLDER, ENCODED_PASSWORD_PLACEHOLDER].includes(placeholder)) return placeholder;
+function resolvePlaceholder(call: CallSite, option: string, name: string, values: ConnectionValues): string {
+  const placeholder = `{${name}}`;
+  if (hasPassword(placeholder)) return placeholder;
   if (Object.hasOwn(values, name)) return values[name];
   if (name === 'encodedUsername') return encodedUsername(values.username);
   const placeholders = [
@@ -217,7 +230,7 @@ function resolvePlaceholder(call: CallSite, placeholder: string, name: string, v
   ];
   return refuse({
     ...call,
-    got: `the placeholder ${placeholder} in secret.keys`,
+    got: `the placeholder ${placeholder} in ${option}`,
     expected: `one of ${placeholders.join(', ')}`,
     change: 'use one of them',
   });

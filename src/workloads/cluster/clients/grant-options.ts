@@ -33,8 +33,8 @@ export interface GrantOptions {
    */
   readonly containers?: string[];
   /**
-   * The names of the workloads in a `Helm` or an `Include` that get the grant, or `['*']` for all but Helm's tests.
-   * They share one user.
+   * The names of the workloads in a `Helm` or an `Include` that get the grant, or patterns such as `sentry-snuba-*`
+   * and `*`, which omit Helm's tests. They share one user.
    * @default - its only workload, apart from Helm's tests
    */
   readonly workloads?: string[];
@@ -72,6 +72,12 @@ export interface GrantSecretOptions {
  * Options of the grants of systems whose users have passwords.
  */
 export interface PasswordGrantOptions extends GrantOptions {
+  /**
+   * Further variables, with the placeholders of `secret.keys`: `{ DB_HOST: '{host}', DB_PASSWORD: '{password}' }`. They
+   * replace variables of these names, and get no prefix. A value with a password comes from a Secret.
+   * @default - none
+   */
+  readonly environment?: Record<string, string>;
   /**
    * A Secret that a Job of the cluster writes, so no password is in the manifests. It follows a changed password at the
    * next run of that Job.

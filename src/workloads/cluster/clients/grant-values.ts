@@ -11,19 +11,27 @@ import {
   setGrantVariables,
   setMissingVariables,
 } from './client-variables';
-import { ConnectionSecrets, ConnectionValues, resolveSecretKeys, PASSWORD_PLACEHOLDER } from './connection-secrets';
+import {
+  ConnectionSecrets,
+  ConnectionValues,
+  fillPlaceholders,
+  hasCredentials,
+  hasPassword,
+  resolveSecretKeys,
+  PASSWORD_PLACEHOLDER,
+} from './connection-secrets';
 import { secretKeyOfFile } from './credentials';
 import { GrantSecretOptions, UrlGrantOptions } from './grant-options';
 import { ClientUser } from './protocol';
 import { checkSecretWriter } from './secret-writers';
 import { Problem, refuse, warn } from '../../../core/guarantees/message';
-import { Credentials } from '../../../core/plan';
+import { Credentials, DestinationPlan } from '../../../core/plan';
 import { suggestValidSpelling } from '../../../core/props/hint-code';
 import { formatValue } from '../../../core/props/values';
 import { contentHash } from '../../../render/builtin/content-hash';
 import { secretRegister } from '../../../render/secret-register';
 import { GrantedValue, Grantee, GranteeContainer } from '../../grantees/grantee';
-import { CallSite } from '../../grantees/grantees';
+import { CallSite, runsToCompletion } from '../../grantees/grantees';
 
 /** How the client of one grant connects. */
 export interface Connection {
@@ -37,6 +45,8 @@ export interface Connection {
   readonly values: ConnectionValues;
   /** A key for `url` that differs from those of the user's other URLs. Undefined if the system has no URLs. */
   readonly urlKey?: string;
+  /** The address of an existing server, if it is not that of its other clients. */
+  readonly destinations?: DestinationPlan[];
 }
 
 /** A grant of any system: the user's options, and the system's part. */
@@ -52,10 +62,11 @@ export interface ClusterGrant<User> extends Omit<UrlGrantOptions, 'urlDialect' |
   /** Whether `reads` or `writes` made the grant. */
   readonly isFromFlow?: boolean;
   /**
-   * Returns the variables and values with which a user connects. `caFile`: the mounted certificate authority. The
-   * method is missing if the clients of the system read only files.
+   * Returns the variables and values with which a user connects. `caFile`: the mounted certificate authority.
+   * `runsToCompletion`: whether the container is of a Job, or an init container. The method is missing if the clients
+   * of the system read only files.
    */
-  connection?(user: User, caFile: string): Connection;
+  connection?(user: User, caFile: string, runsToCompletion: boolean): Connection;
 }
 
 /** Gives connected containers the variables and Secrets of a grant. */
@@ -80,8 +91,28 @@ export class GrantValues<User extends ClientUser> {
     if (grant.caBundle !== undefined && !grant.accessOnly) {
       addCaBundle(call, grantee, containers, grant.caBundle, this.scriptImage);
     }
-    const connection = grant.connection?.(user, this.clients.caFile);
+    const isJob = runsToCompletion(grantee);
+    const [ending, lasting] = [true, false].map((ends) =>
+      containers.filter(({ longRunning }) => (isJob || !longRunning) === ends),
+    );
+    if (ending.length > 0) this.addValues(call, recipient, grantee, ending, user, grant, true);
+    if (lasting.length > 0 || ending.length === 0)
+      this.addValues(call, recipient, grantee, lasting, user, grant, isJob);
+  }
+
+  /** @param ends whether the containers run to completion */
+  private addValues(
+    call: CallSite,
+    recipient: IConstruct,
+    grantee: Grantee,
+    containers: GranteeContainer[],
+    user: User,
+    grant: ClusterGrant<User>,
+    ends: boolean,
+  ): void {
+    const connection = grant.connection?.(user, this.clients.caFile, ends);
     if (!connection) return;
+    if (connection.destinations) this.clients.admitGrantee(grantee, user, connection.destinations);
     const location = this.clients.locateWorkload(grantee);
     const secrets = this.clients.secretCopies.provideSecrets(location, user);
     const variables = resolveGrantVariables(call, connection.variables, secrets, grant.variablePrefix);
@@ -100,9 +131,25 @@ export class GrantValues<User extends ClientUser> {
       const url = this.urlValue(call, grantee, user, connection.urlKey, connection.values.url);
       for (const container of containers) setNamedVariable(call, container, grant.url, url);
     }
+    for (const [name, template] of Object.entries(grant.environment ?? {})) {
+      checkVariableName(call, 'environment variable', name, "environment: { DB_HOST: '{host}' }");
+      const text = fillPlaceholders(call, 'environment', name, template, connection.values);
+      if (hasPassword(text) && user._credentials.kind === Credentials.NONE) {
+        refuse({
+          ...call,
+          problem: `the variable ${name} needs a password, but the user '${user.userName}' has no login`,
+          change: `give the cluster or the user a login, or remove ${name} from environment`,
+        });
+      }
+      const value =
+        text === PASSWORD_PLACEHOLDER
+          ? { secretName: secrets.secretName, key: secretKeyOfFile(secrets, user._credentials.password) }
+          : this.textValue(call, grantee, user, text);
+      for (const container of containers) setNamedVariable(call, container, name, value);
+    }
     if (grant.secret !== undefined) {
       const caFile = resolveCaFile(call, grant.secret);
-      const { values } = caFile === undefined ? connection : grant.connection!(user, caFile);
+      const { values } = caFile === undefined ? connection : grant.connection!(user, caFile, ends);
       const keys = resolveSecretKeys(call, grant.secret, values);
       checkSecretWriter(call, this.cluster, { name: grant.secret.name, namespaceName: location.namespaceName });
       for (const [key, text] of keys) this.addKey(call, grantee, user, grant.secret.name, key, text);
@@ -123,6 +170,18 @@ export class GrantValues<User extends ClientUser> {
     const secretName = this.urlSecretName(grantee, user);
     const key = isDeclaredCluster(this.cluster) ? urlKey : `${urlKey}.${contentHash([url, login, keys], 8)}`;
     this.addKey(call, grantee, user, secretName, key, url);
+    return { secretName, key };
+  }
+
+  /**
+   * Returns the value of a variable in the option `environment`. A text with credentials is added to the Secret of the
+   * user's URLs. Another text gets another key, so that new pods wait for the Job.
+   */
+  private textValue(call: CallSite, grantee: Grantee, user: User, text: string): GrantedValue {
+    if (!hasCredentials(text)) return text;
+    const secretName = this.urlSecretName(grantee, user);
+    const key = `text.${contentHash([text, user._credentials.secretName, user._credentials.keys], 8)}`;
+    this.addKey(call, grantee, user, secretName, key, text);
     return { secretName, key };
   }
 
@@ -158,16 +217,16 @@ export class GrantValues<User extends ClientUser> {
 }
 
 /** Whether a grant provides the URL with the CA file that it mounts. */
-function usesMountedUrl<User>({ url, secret }: ClusterGrant<User>): boolean {
-  if (url !== undefined) return true;
-  return secret?.caFile === undefined && Object.values(secret?.keys ?? {}).some((text) => text.includes('{url}'));
+function usesMountedUrl<User>({ url, environment, secret }: ClusterGrant<User>): boolean {
+  const hasUrl = (texts: Record<string, string> = {}) => Object.values(texts).some((text) => text.includes('{url}'));
+  return url !== undefined || hasUrl(environment) || (secret?.caFile === undefined && hasUrl(secret?.keys));
 }
 
 /** @throws if a grant to `Pods.select()` has an option that changes containers */
 function checkOptionsOfSelection<User>(call: CallSite, grant: ClusterGrant<User>): void {
-  const option = (['url', 'containers', 'caBundle', 'variablePrefix', 'variables', 'unreadableHome'] as const).find(
-    (name) => grant[name] !== undefined,
-  );
+  const option = (
+    ['url', 'environment', 'containers', 'caBundle', 'variablePrefix', 'variables', 'unreadableHome'] as const
+  ).find((name) => grant[name] !== undefined);
   if (option === undefined) return;
   refuse({
     ...call,
@@ -175,7 +234,9 @@ function checkOptionsOfSelection<User>(call: CallSite, grant: ClusterGrant<User>
     change:
       option === 'url'
         ? `write secret: { name: 'wiki-env', keys: { ${grant.url}: '{url}' } } instead, and let the pods read that Secret`
-        : `remove ${option}`,
+        : option === 'environment'
+          ? "write these as secret: { name: 'wiki-env', keys: { ... } } instead, and let the pods read that Secret"
+          : `remove ${option}`,
   });
 }
 
