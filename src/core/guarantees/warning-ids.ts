@@ -57,6 +57,7 @@ export const WARNINGS = {
   'postgresql/library-not-loaded': 'An extension needs a library that is not preloaded',
   'postgresql/missing-in-image': 'The image may lack an extension, a library or a locale',
   'postgresql/options-need-admin': 'Without `admin`, no Job applies some options',
+  'postgresql/pools-fill-server': 'The sizes in `pooler.config` exceed `max_connections`',
   'postgresql/server-file-access': 'A user can gain the privileges of the superuser',
   'postgresql/setting-needs-superuser': 'The setup Job may not apply a setting',
   'postgresql/statement-memory': 'One statement may use more than half of the memory',

@@ -90,6 +90,11 @@ export interface PrincipalPlan {
    * @default - no limit
    */
   readonly connectionLimit?: number;
+  /**
+   * The databases to which it connects through a pooler.
+   * @default - none
+   */
+  readonly pooledDatabases?: string[];
   /** The user's permissions inside the system. */
   readonly rights: RightPlan[];
 }

@@ -14,6 +14,8 @@ export const POOLER = 'pooler';
 export const METRICS = 'metrics';
 /** The suffix of the Service that leads to the primary. CloudNativePG uses the same. */
 export const PRIMARY = 'rw';
+/** The suffix of CloudNativePG's Service that leads to the standbys. */
+export const REPLICAS = 'ro';
 /** The suffix of the Service for clients outside of the Kubernetes cluster. */
 export const EXTERNAL = 'external';
 /** The task that creates passwords, users and databases. */

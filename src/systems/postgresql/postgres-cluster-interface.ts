@@ -1,6 +1,7 @@
 import { Chart } from 'cdk8s';
 import { IConstruct } from 'constructs';
 import { PostgresDatabase, PostgresDatabaseOptions } from './postgres-database';
+import { PostgresEndpoint } from './postgres-grant-options';
 import { PostgresUser, PostgresUserOptions } from './postgres-user';
 import { ShareOptions } from '../../workloads/cluster/clients/share-options';
 
@@ -18,6 +19,12 @@ export interface IPostgresCluster extends IConstruct {
   readonly port: number;
   /** The file with the CA certificate in the containers of a grant, for the values of a chart. */
   readonly caFile: string;
+
+  /**
+   * Returns the host name of an endpoint, for the values of a chart.
+   * @throws if the server lacks that endpoint
+   */
+  hostOf(endpoint: PostgresEndpoint): string;
 
   /**
    * Declares a database. On an existing server without `admin` it only names one that exists.

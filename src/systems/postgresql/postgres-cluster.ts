@@ -4,6 +4,7 @@ import { withDrillDatabase } from './backups/drill-tasks';
 import { warnOfUnrestoredDatabase } from './backups/restore';
 import { Captures } from './capture/captures';
 import { ServerAddress, userUrl, tlsSwitches } from './clients/connection';
+import { endpointAddress, Endpoints } from './clients/endpoints';
 import { ExistingPostgres } from './existing/existing-postgres';
 import { ExistingPostgresProps } from './existing/existing-postgres-props';
 import {
@@ -14,6 +15,7 @@ import {
   POOLER,
   PORT,
   PRIMARY,
+  REPLICAS,
   SERVER,
   SETUP,
   SETUP_ROLE,
@@ -23,7 +25,8 @@ import { importTask } from './import/task';
 import { IPostgresCluster } from './postgres-cluster-interface';
 import { PostgresDatabase, PostgresDatabaseOptions } from './postgres-database';
 import { PostgresEngine } from './postgres-engine';
-import { PostgresOptions, PostgresSuperuserLogin } from './postgres-options';
+import { PostgresEndpoint } from './postgres-grant-options';
+import { PostgresOptions, PostgresPoolMode, PostgresSuperuserLogin } from './postgres-options';
 import { PostgresUser, PostgresUserOptions } from './postgres-user';
 import { declaredUser, RoleSources } from './roles/declared-roles';
 import { accessGroups, groupPrincipal, setupPrincipal, TRIGGER_PRINCIPAL, userMemberships } from './roles/principals';
@@ -130,6 +133,7 @@ export class PostgresCluster extends DataCluster implements IPostgresCluster {
   private readonly users: ClusterUsers<PostgresUser>;
   private readonly captures: Captures;
   private readonly databases: PostgresDatabase[] = [];
+  private readonly endpoints: Endpoints;
   private readonly props: PostgresClusterProps;
   private readonly roleNames = new RoleNames(this.node.path);
   private readonly server: SessionContext;
@@ -147,6 +151,18 @@ export class PostgresCluster extends DataCluster implements IPostgresCluster {
     const hasOperator = props.operator !== undefined;
     this.host = dnsName(plan.site, serviceHostName(plan, props.pooler ? POOLER : PRIMARY));
     this.props = props;
+    const addressOf = (suffix: string) => ({
+      ...this.address,
+      host: dnsName(plan.site, serviceHostName(plan, suffix)),
+    });
+    this.endpoints = {
+      addresses: {
+        primary: addressOf(PRIMARY),
+        replicas: props.replicas > 1 ? addressOf(REPLICAS) : 'write PostgresEndpoint.PRIMARY, or add replicas',
+        pooler: props.pooler ? this.address : 'write PostgresEndpoint.PRIMARY, or give the cluster a pooler',
+      },
+      keepsSessions: props.pooler?.mode !== PostgresPoolMode.TRANSACTION,
+    };
     this.server = {
       path: this.node.path,
       major: props.version.proven ? props.version.major : undefined,
@@ -161,7 +177,7 @@ export class PostgresCluster extends DataCluster implements IPostgresCluster {
       addUser: (name) => this.addUser(name),
       port: () => this.port,
       tls: {
-        hosts: props.acceptsPlaintext ? [] : [this.host, ...encryptedHosts(plan)],
+        hosts: props.acceptsPlaintext ? [] : [this.host, addressOf(REPLICAS).host, ...encryptedHosts(plan)],
         switches: tlsSwitches(this.address.sslMode),
         withoutTls: ACCEPT_PLAINTEXT,
       },
@@ -175,6 +191,11 @@ export class PostgresCluster extends DataCluster implements IPostgresCluster {
         passwordSecret: user.secretName,
         memberOf: userMemberships(declaredUser(user, this.roleSources), this.hasGrantsRole(user)),
         ...withoutUndefined({ connectionLimit: user._options.connectionLimit }),
+        ...(props.pooler && {
+          pooledDatabases: this.databases
+            .filter((one) => one._hasPoolFor(user))
+            .map(({ databaseName }) => databaseName),
+        }),
         ...(this.captures.all.some(({ role }) => role === user.roleName) && { replicates: true }),
       }),
     });
@@ -224,6 +245,14 @@ export class PostgresCluster extends DataCluster implements IPostgresCluster {
   }
 
   /**
+   * Returns the host name of an endpoint, for the values of a chart.
+   * @throws if the cluster lacks that endpoint
+   */
+  public hostOf(endpoint: PostgresEndpoint): string {
+    return endpointAddress({ path: this.node.path, what: 'hostOf(endpoint)' }, this.endpoints, endpoint).host;
+  }
+
+  /**
    * Declares a database. Only users with a grant can connect to it.
    * @param name lower-case letters, digits and underscores, at most 56
    * @throws if the name is declared twice, or would need quotes in SQL
@@ -243,7 +272,7 @@ export class PostgresCluster extends DataCluster implements IPostgresCluster {
       {
         path,
         clusterName: this.clusterName,
-        address: this.address,
+        endpoints: this.endpoints,
         checkPlaintext: (grant) => checkPlaintext(path, grant, this.props.acceptsPlaintext),
         keepsAcknowledgedWrites,
         withoutTransactions: preparesTransactions ? undefined : NO_PREPARED_TRANSACTIONS,

@@ -1,9 +1,10 @@
 import { IConstruct } from 'constructs';
-import { ServerAddress, connection, jdbcAccess, supportedDialects } from './clients/connection';
+import { connection, jdbcAccess, supportedDialects } from './clients/connection';
+import { defaultEndpoint, endpointAddress, EndpointAddress, endpointChooser, Endpoints } from './clients/endpoints';
 import { PostgresAdoption } from './existing/adoption/postgres-adoption';
 import { ownerRole, readerRole, writerRole } from './identity';
 import { PostgresImport } from './import/postgres-import';
-import { PostgresGrantOptions } from './postgres-grant-options';
+import { PostgresEndpoint, PostgresGrantOptions } from './postgres-grant-options';
 import { PostgresSchema } from './postgres-schema';
 import { PostgresUser } from './postgres-user';
 import { AccessGroups, AccessLevel } from './roles/access-groups';
@@ -78,7 +79,7 @@ export interface PostgresDatabaseOptions {
 interface DatabaseContext {
   readonly path: string;
   readonly clusterName: string;
-  readonly address: ServerAddress;
+  readonly endpoints: Endpoints;
   readonly keepsAcknowledgedWrites: boolean;
   /**
    * The reason why the server has no two-phase commits, and the fix. Undefined if it has them:
@@ -122,6 +123,8 @@ export class PostgresDatabase implements ISource, ISink, ICaptureSource {
   public readonly _schemas: PostgresSchema[] = [];
   /** The groups of the database, and those of each schema. @internal */
   public readonly _scopes: AccessGroups[];
+  /** For each user of a grant, whether one of its containers connects to the pooler. */
+  private readonly usesPooler = new Map<PostgresUser, boolean>();
 
   private constructor(
     private readonly context: DatabaseContext,
@@ -144,6 +147,11 @@ export class PostgresDatabase implements ISource, ISink, ICaptureSource {
     return this._scopes.flatMap(({ all }) => all.map(({ role }) => role));
   }
 
+  /** Whether a user has access, and may use the pooler for it. @internal */
+  public _hasPoolFor(user: PostgresUser): boolean {
+    return this.usesPooler.get(user) ?? this._scopes.some((groups) => groups.findGroupOf(user));
+  }
+
   /** The name in messages: `db/orders`. */
   public get flowName(): string {
     return `${this.context.clusterName}/${this.databaseName}`;
@@ -161,7 +169,7 @@ export class PostgresDatabase implements ISource, ISink, ICaptureSource {
     const schema = PostgresSchema._of(
       {
         databaseName,
-        connect: (workload, options, permits) => this.connect(workload, options, permits),
+        connect: (workload, options, level, scope) => this.connect(workload, options, level, scope),
         checkUser: (call, user) => context.users.checkBelongsToCluster(call, user),
         addGroup: (role) => context.addGroup(role),
       },
@@ -184,8 +192,8 @@ export class PostgresDatabase implements ISource, ISink, ICaptureSource {
       keepsAcknowledgedWrites,
       withoutTransactions,
       jdbc: options.accessOnly ? undefined : jdbcAccess(login, options.variablePrefix),
-      grantRead: (job) => this.allowRead(this.connect(job, options, this.describeAccess('reader'), true)),
-      grantReadWrite: (job) => this.allowReadWrite(this.connect(job, options, this.describeAccess('owner'), true)),
+      grantRead: (job) => this.allowRead(this.connect(job, options, 'reader', undefined, true)),
+      grantReadWrite: (job) => this.allowReadWrite(this.connect(job, options, 'owner', undefined, true)),
     });
   }
 
@@ -214,7 +222,7 @@ export class PostgresDatabase implements ISource, ISink, ICaptureSource {
    * `secretSync`
    */
   public grantReadWrite(workload: IConstruct, options: PostgresGrantOptions = {}): PostgresUser {
-    const user = this.connect(workload, options, this.describeAccess('owner'));
+    const user = this.connect(workload, options, 'owner');
     this.allowReadWrite(user);
     return user;
   }
@@ -226,7 +234,7 @@ export class PostgresDatabase implements ISource, ISink, ICaptureSource {
    * @param workload anything with pods, as `GrantOptions` lists
    */
   public grantReadWriteData(workload: IConstruct, options: PostgresGrantOptions = {}): PostgresUser {
-    const user = this.connect(workload, options, this.describeAccess('writer'));
+    const user = this.connect(workload, options, 'writer');
     this.allowReadWriteData(user);
     return user;
   }
@@ -236,7 +244,7 @@ export class PostgresDatabase implements ISource, ISink, ICaptureSource {
    * @param workload anything with pods, as `GrantOptions` lists
    */
   public grantRead(workload: IConstruct, options: PostgresGrantOptions = {}): PostgresUser {
-    const user = this.connect(workload, options, this.describeAccess('reader'));
+    const user = this.connect(workload, options, 'reader');
     this.allowRead(user);
     return user;
   }
@@ -266,26 +274,35 @@ export class PostgresDatabase implements ISource, ISink, ICaptureSource {
   private connect(
     workload: IConstruct,
     options: PostgresGrantOptions,
-    permits: string,
+    level: AccessLevel,
+    scope = `the database ${this.databaseName}`,
     isFromFlow = false,
   ): PostgresUser {
-    const { path, address, users } = this.context;
+    const { path, endpoints, users } = this.context;
     this.context.checkPlaintext(options);
-    const dialect = resolveUrlDialect(path, options, supportedDialects(address));
-    const login = this.resolveAddress(options);
+    const chooseEndpoint = endpointChooser({ path, what: `grant(${workload.node.path})` }, endpoints, options, level);
+    const dialect = resolveUrlDialect(path, options, supportedDialects(this.resolveAddress(options)));
     return users.grant(workload, {
       ...options,
-      permits,
+      permits: `act as ${level} of ${scope}`,
       isFromFlow,
-      connection: ({ roleName }, caFile) => connection({ ...login, role: roleName, caFile }, dialect, options),
+      connection: (user, caFile, runsToCompletion) => {
+        const endpoint = chooseEndpoint(runsToCompletion);
+        this.usesPooler.set(user, this.usesPooler.get(user) === true || endpoint === PostgresEndpoint.POOLER);
+        const login = { ...this.resolveAddress({ ...options, endpoint }), role: user.roleName, caFile };
+        const { urlKey, ...values } = connection(login, dialect, options);
+        const isDefault = endpoint === defaultEndpoint(endpoints);
+        return { ...values, urlKey: isDefault ? urlKey : `${urlKey}.${endpoint}`, destinations: login.destinations };
+      },
     });
   }
 
-  private describeAccess(level: AccessLevel): string {
-    return `act as ${level} of the database ${this.databaseName}`;
-  }
-
-  private resolveAddress({ plaintext }: PostgresGrantOptions): ServerAddress & { readonly database: string } {
-    return { ...this.context.address, ...(plaintext === true && { sslMode: 'disable' }), database: this.databaseName };
+  private resolveAddress({
+    plaintext,
+    endpoint,
+  }: PostgresGrantOptions): EndpointAddress & { readonly database: string } {
+    const { path, endpoints } = this.context;
+    const address = endpointAddress({ path, what: 'endpoint' }, endpoints, endpoint ?? defaultEndpoint(endpoints));
+    return { ...address, ...(plaintext === true && { sslMode: 'disable' }), database: this.databaseName };
   }
 }

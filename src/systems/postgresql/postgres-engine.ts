@@ -2,7 +2,7 @@ import { backupTasks } from './backups/backup-tasks';
 import { backupPlan } from './backups/backups';
 import { drillTasks } from './backups/drill-tasks';
 import { checkChosenDatabases, withRestore } from './backups/restore';
-import { EXTERNAL, serviceHostName, POOLER, PORT, PRIMARY, SERVER, SUPERUSER, SYSTEM } from './identity';
+import { EXTERNAL, serviceHostName, POOLER, PORT, PRIMARY, REPLICAS, SERVER, SUPERUSER, SYSTEM } from './identity';
 import { withExporter } from './monitoring/exporter';
 import { monitoring } from './monitoring/watching';
 import { OPERATIONS } from './operations';
@@ -122,7 +122,7 @@ export class PostgresEngine implements LibraryEngine<PostgresOptions> {
   }
 
   private operatorPlan(request: PlanRequest, common: WorkloadPlan): WorkloadPlan {
-    const pooler = this.options.pooler && poolerComponent(request, this.options.pooler, common.components[0]);
+    const pooler = this.options.pooler && poolerComponent(request, this.options.pooler);
     const components = [...common.components, ...(pooler ? [pooler] : [])];
     return {
       ...common,
@@ -189,7 +189,7 @@ function endpoints({ acceptsPlaintext, externalAccess }: PostgresOptions): Endpo
  */
 function serverCertificate(request: PlanRequest, { externalAccess }: PostgresOptions): CertificatePlan {
   const hasOperator = request.operatorName !== undefined;
-  const names = (hasOperator ? [PRIMARY, 'ro', 'r', POOLER] : [PRIMARY]).flatMap((suffix) => [
+  const names = (hasOperator ? [PRIMARY, REPLICAS, 'r', POOLER] : [PRIMARY]).flatMap((suffix) => [
     `${request.name}-${suffix}`,
     ...serviceDnsNames(serviceHostName(request, suffix), request.site),
   ]);

@@ -2,9 +2,27 @@ import { PostgresUser } from './postgres-user';
 import { UrlGrantOptions } from '../../workloads/cluster/clients/grant-options';
 
 /**
+ * An address of a PostgreSQL server.
+ */
+export enum PostgresEndpoint {
+  /** The primary, without a pooler. On an existing server it is `admin.host`, if that is set. */
+  PRIMARY = 'primary',
+  /** The standbys of a declared cluster. They accept no writes, and can lag behind the primary. */
+  REPLICAS = 'replicas',
+  /** The cluster's `pooler`. On an existing server it is `host`, if `admin` has another address. */
+  POOLER = 'pooler',
+}
+
+/**
  * Options of a grant.
  */
 export interface PostgresGrantOptions extends UrlGrantOptions {
+  /**
+   * The address in `PGHOST`, `{host}` and the URL.
+   * @default - the pooler if there is one, otherwise the primary. Migrations bypass a pooler in transaction mode: these
+   * are the Jobs, CronJobs and init containers with `grantReadWrite()`
+   */
+  readonly endpoint?: PostgresEndpoint;
   /**
    * The user as which the workload connects.
    * @default - that of an earlier grant, otherwise a new user with the workload's ID

@@ -86,7 +86,10 @@ export interface PostgresRestoreOptions {
 export enum PostgresPoolMode {
   /** When the client disconnects. All features of PostgreSQL work. */
   SESSION = 'session',
-  /** After each transaction. It serves more clients, but `SET`, `LISTEN` and advisory locks of sessions don't work. */
+  /**
+   * After each transaction. It serves more clients, but a `SET`, a cursor or an advisory lock that outlasts its
+   * transaction stays on the server's connection, and the user's next client gets it. `LISTEN` doesn't work.
+   */
   TRANSACTION = 'transaction',
 }
 
@@ -107,7 +110,7 @@ export interface PostgresPoolerOptions {
   /**
    * Settings of PgBouncer, such as `default_pool_size`. Those that CloudNativePG does not allow, or that would weaken
    * the access rules, are refused.
-   * @default - up to 1000 clients in each pod, and PgBouncer's defaults
+   * @default - up to 1000 clients in each pod, and pools that together fit `max_connections`
    */
   readonly config?: Record<string, string>;
   /**

@@ -8,7 +8,7 @@ import { AccessGroups, AccessLevel } from './roles/access-groups';
 interface SchemaContext {
   readonly databaseName: string;
   /** Gives a workload its user, variables and network access, but no privileges. */
-  connect(workload: IConstruct, options: PostgresGrantOptions, permits: string): PostgresUser;
+  connect(workload: IConstruct, options: PostgresGrantOptions, level: AccessLevel, scope: string): PostgresUser;
   /** @throws if the user belongs to another cluster */
   checkUser(call: string, user: PostgresUser): void;
   addGroup(role: string): void;
@@ -90,8 +90,8 @@ export class PostgresSchema {
   }
 
   private grant(workload: IConstruct, options: PostgresGrantOptions, level: AccessLevel): PostgresUser {
-    const permits = `act as ${level} of the schema ${this.context.databaseName}.${this.schemaName}`;
-    const user = this.context.connect(workload, options, permits);
+    const scope = `the schema ${this.context.databaseName}.${this.schemaName}`;
+    const user = this.context.connect(workload, options, level, scope);
     this._groups.allow(user, level);
     return user;
   }

@@ -10,6 +10,7 @@ const hangs = claim('cloudnative-pg-hangs', 'PostgreSQL on CloudNativePG');
 const sites = claim('cloudnative-pg-sites', 'PostgreSQL at two sites');
 const cost = claim('cloudnative-pg-cost');
 const options = claim('cloudnative-pg-options');
+const pooler = claim('cloudnative-pg-pooler');
 const COPIES = [Rule.REPLICATION_ACKNOWLEDGED_COPIES, Rule.ELECTION_CLEAN];
 
 export const CLOUDNATIVE_PG_CLAIMS: readonly Claim[] = [
@@ -344,4 +345,32 @@ export const CLOUDNATIVE_PG_CLAIMS: readonly Claim[] = [
     [],
     "without the two props, the superuser's password and a pod without a grant are refused",
   ),
+  pooler('install', DERIVED, [], 'one instance is installed with a pooler in transaction mode'),
+  pooler(
+    'migration',
+    DERIVED,
+    [],
+    'a Job with `grantReadWrite()` leaves no advisory lock behind; one that chooses the pooler does',
+  ),
+  pooler(
+    'own-names',
+    DERIVED,
+    [],
+    'a client logs in with the variables of `environment`, and with its own reference to `$(PGPASSWORD)`',
+  ),
+  pooler('no-alert', DERIVED, [], 'with the real metrics, no alert fires for an idle pooler and a good backup'),
+  pooler(
+    'busy',
+    DERIVED,
+    [],
+    'three users with 20 long transactions each wait for their own pools, which an alert names; other users log in directly and through the pooler',
+  ),
+  pooler('failed-backup', DERIVED, [], 'a failed backup alerts within 15 minutes, until the next one is completed'),
+  pooler(
+    'oversized',
+    DERIVED,
+    [],
+    "the control: with PgBouncer's own size of pools, the same users lock out a direct login",
+  ),
+  pooler('down', DERIVED, [], 'a pooler without pods alerts'),
 ];

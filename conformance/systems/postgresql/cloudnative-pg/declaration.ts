@@ -6,6 +6,7 @@ import { ZONES } from '../../../harness/cluster/zones';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { declareSized, MemberSize } from '../../../harness/member-size';
 import { storeIn, StoreOptions } from '../../../harness/object-store';
+import { addPooledClients } from './pooled-clients';
 import { addClient, addWitness } from '../witness';
 import {
   CloudNativePg,
@@ -16,6 +17,7 @@ import {
   Platform,
   PostgresCluster,
   PostgresExternalAccess,
+  PostgresPoolMode,
   PostgresVersion,
   Risk,
   Rule,
@@ -47,6 +49,8 @@ export interface Declaration {
   readonly complete?: boolean;
   /** Whether it has the pooler of these. */
   readonly pooled?: boolean;
+  /** Whether the pooler is in transaction mode, and has busy clients and two migrations. */
+  readonly transactions?: boolean;
   /** Whether it has the metrics of these. */
   readonly watched?: boolean;
   /** Whether the reader was removed from the program. */
@@ -89,6 +93,17 @@ export const ENLARGED: Declaration = { ...REVOKED, mebibytes: 640 };
 export const DENIED: Declaration = { namespace: 'cnpg-denied', backup: true, complete: true, egress: {} };
 export const PRICED: Declaration = { namespace: 'cnpg-priced', backup: true, complete: true };
 export const HANGING: Declaration = { namespace: 'cnpg-hangs', pooled: true, watched: true };
+export const POOLED: Declaration = {
+  namespace: 'cnpg-pooler',
+  single: true,
+  backup: true,
+  pooled: true,
+  watched: true,
+  transactions: true,
+  config: { max_connections: '50' },
+};
+/** PgBouncer's own default, for the control. */
+export const OVERSIZED: Declaration = { ...POOLED, poolerConfig: { default_pool_size: '20' } };
 export const CROWDED: Declaration = { namespace: 'cnpg-crowded' };
 export const ASYNCHRONOUS: Declaration = { namespace: 'cnpg-asynchronous', backup: true };
 /** The declaration of 622ad5b.k8s.yaml.gz, which that release has synthesized. */
@@ -149,7 +164,10 @@ export function declare(d: Declaration): KubeObject[] {
           Risk.accept(Rule.SECURITY_LEAST_PRIVILEGE, 'only the test reaches the nodes').limitedTo('superuserLogin'),
         ],
       }),
-      pooler: d.complete || d.pooled ? { replicas: 2, config: d.poolerConfig } : undefined,
+      pooler:
+        d.complete || d.pooled
+          ? { replicas: 2, config: d.poolerConfig, ...(d.transactions && { mode: PostgresPoolMode.TRANSACTION }) }
+          : undefined,
       metrics: d.complete || d.watched ? Metrics.ofSystem() : undefined,
     },
   );
@@ -159,6 +177,7 @@ export function declare(d: Declaration): KubeObject[] {
   } else {
     addWitness(chart, orders);
   }
+  if (d.transactions) addPooledClients(chart, orders);
   for (const name of d.writers ?? []) {
     orders.grantReadWrite(addClient(chart, name));
   }

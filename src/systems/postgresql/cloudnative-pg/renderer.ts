@@ -12,7 +12,9 @@ import { monitoringObjects } from './render/monitoring';
 import { clusterLabels, createdSecrets } from './render/names';
 import { podConnections, clusterNetworkPolicy } from './render/network-policy';
 import { checkPlan } from './render/plan-check';
+import { checkPoolSizes } from './render/pool-sizes';
 import { poolerObjects } from './render/pooler';
+import { oncePerSynthesis } from '../../../core/manifests/write/single-validation';
 import { majorOf } from '../../../core/props/version';
 import { CustomWorkload, OperatorBehavior } from '../../../operators/custom-resources/custom-workload';
 import { retainsData, withPruneProtection } from '../../../operators/custom-resources/prune-protection';
@@ -74,6 +76,11 @@ export function cloudNativePgRenderer(path: string, operator: IInstalledOperator
         ...queryObjects(plan),
       ]);
       scope.node.addValidation(patchedWalVolumeValidation(path, plan, () => workload.patchedObjects));
+      const [server, pooler] = plan.components;
+      if (pooler) {
+        const check = () => checkPoolSizes(path, { server, pooler, principals: workload.principals });
+        scope.node.addValidation(oncePerSynthesis(check));
+      }
       return workload;
     },
   };

@@ -30,9 +30,11 @@ import { declaredContents } from '../../../workloads/cluster/declared-contents';
 import { ExistingCluster, futureConstructPath } from '../../../workloads/cluster/existing/existing-cluster';
 import { isSameServer } from '../../../workloads/cluster/existing/same-server';
 import { ServerAddress, userUrl, tlsSwitches } from '../clients/connection';
+import { endpointAddress, Endpoints } from '../clients/endpoints';
 import { CAPTURES, SETUP, SYSTEM, userRole } from '../identity';
 import { IPostgresCluster } from '../postgres-cluster-interface';
 import { PostgresDatabase, PostgresDatabaseOptions } from '../postgres-database';
+import { PostgresEndpoint } from '../postgres-grant-options';
 import { PostgresUser, PostgresUserOptions } from '../postgres-user';
 import { PostgresVersion } from '../postgres-version';
 import { RoleNames } from '../roles/role-names';
@@ -58,7 +60,7 @@ const managingConstructs = memoize<ExistingPostgres[], IConstruct>(() => []);
 export class ExistingPostgres extends ExistingCluster implements IPostgresCluster {
   public readonly host: string;
   public readonly port: number;
-  private readonly address: ServerAddress;
+  private readonly endpoints: Endpoints;
   /** The address of Jobs and captures. */
   private readonly directAddress: ServerAddress;
   private readonly directDestinations: DestinationPlan[];
@@ -91,9 +93,19 @@ export class ExistingPostgres extends ExistingCluster implements IPostgresCluste
       createsUsers: admin !== undefined,
     });
     this.props = props;
-    this.address = address;
     this.directAddress = direct;
     this.directDestinations = [this.server.otherDestination('admin', { ...direct, addresses: admin?.addresses })];
+    this.endpoints = {
+      addresses: {
+        primary: isDirect ? address : { ...direct, destinations: this.directDestinations },
+        replicas: 'call existing() again with the address of the replicas, and grant there',
+        pooler: isDirect
+          ? "write PostgresEndpoint.PRIMARY, or write the pooler's address as host and the server's as admin.host"
+          : address,
+      },
+      // The program does not know the mode of its pooler.
+      keepsSessions: false,
+    };
     this.host = host;
     this.port = port;
     this.programName = checkProgramName(path, props.programName) ?? `${this.namespaceName}/${this.clusterName}`;
@@ -106,7 +118,10 @@ export class ExistingPostgres extends ExistingCluster implements IPostgresCluste
       createsPasswords: true,
       addUser: (name) => this.addUser(name),
       port: () => port,
-      tls: { hosts: this.server.plaintext ? [] : [host], switches: tlsSwitches(address.sslMode) },
+      tls: {
+        hosts: this.server.plaintext ? [] : [...new Set([host, direct.host])],
+        switches: tlsSwitches(address.sslMode),
+      },
       clientFiles: ({ roleName }) => ({ url: userUrl(address, roleName, this.users.clients.caFile) }),
       rights: () => [],
       privileges: (user) => {
@@ -146,6 +161,10 @@ export class ExistingPostgres extends ExistingCluster implements IPostgresCluste
     return this.users.clients.caFile;
   }
 
+  public hostOf(endpoint: PostgresEndpoint): string {
+    return endpointAddress({ path: this.node.path, what: 'hostOf(endpoint)' }, this.endpoints, endpoint).host;
+  }
+
   public addDatabase(name: string, options: PostgresDatabaseOptions = {}): PostgresDatabase {
     const { path } = this.node;
     if (this.adminAccess) {
@@ -169,7 +188,7 @@ export class ExistingPostgres extends ExistingCluster implements IPostgresCluste
       {
         path,
         clusterName: this.clusterName,
-        address: this.address,
+        endpoints: this.endpoints,
         checkPlaintext: (grant) => this.checkPlaintextGrant(grant),
         keepsAcknowledgedWrites,
         withoutTransactions: this.props.preparesTransactions === true ? undefined : NO_PREPARED_TRANSACTIONS,

@@ -17,17 +17,9 @@ import { PlanRequest } from '../../../workloads/cluster/engine';
 import { memberPlacement } from '../../../workloads/cluster/members/placement';
 import { POOLER, PORT } from '../identity';
 import { PostgresPoolerOptions, PostgresPoolMode } from '../postgres-options';
-import { DEFAULT_CONNECTIONS } from '../settings/connection-memory';
-
-/** Connections for the superuser, the exporter of metrics and the setup Job. */
-const RESERVED_CONNECTIONS = 10;
 
 /** The pods of PgBouncer. */
-export function poolerComponent(
-  request: PlanRequest,
-  options: PostgresPoolerOptions,
-  server: ComponentPlan,
-): ComponentPlan {
+export function poolerComponent(request: PlanRequest, options: PostgresPoolerOptions): ComponentPlan {
   const { replicas = 2, mode = PostgresPoolMode.SESSION, config = {} } = options;
   const { path, guarantees, site, pods } = request;
   checkWholeNumber(path, 'pooler.replicas', replicas, 1, 2);
@@ -42,12 +34,6 @@ export function poolerComponent(
       });
     }
   }
-  // Each session holds a connection of the pool. With PgBouncer's default of 20, further clients would wait although
-  // the server has room for them.
-  const sessionsPerPod = Math.max(
-    1,
-    Math.floor(((Number(server.settings!.max_connections) || DEFAULT_CONNECTIONS) - RESERVED_CONNECTIONS) / replicas),
-  );
   return {
     name: POOLER,
     kind: ComponentKind.DEPLOYMENT,
@@ -58,7 +44,6 @@ export function poolerComponent(
     ports: [{ ...PORT, audience: Audience.CLIENTS }],
     settings: {
       max_client_conn: '1000',
-      ...(mode === PostgresPoolMode.SESSION && { default_pool_size: String(sessionsPerPod) }),
       ...config,
       pool_mode: mode,
     },

@@ -284,6 +284,22 @@ test.each([
   ]);
 });
 
+test.each([
+  ['session', 2, '20', 'change/endpoint'],
+  ['session', 4, '20', undefined],
+  ['session', 2, '50', undefined],
+  ['transaction', 2, '20', undefined],
+])(
+  'a pooler in %s mode that goes from 2 pods of 40 connections to %i of %s is stopped by %s',
+  (poolMode, instances, limit, rule) => {
+    const sized = (pods: number, connections: string) => [
+      pooler({ instances: pods, pgbouncer: { poolMode, parameters: { max_db_connections: connections } } }),
+    ];
+    const rules = compareManifests(sized(2, '40'), sized(instances, limit)).map((finding) => finding.rule);
+    expect(rules.find((one) => one !== 'change/contents')).toBe(rule);
+  },
+);
+
 test('a renamed Cluster starts without data', () => {
   expect(compareManifests([cluster()], [cluster({}, 'store')])[0].remedy).toContain('seems to be its new name');
 });

@@ -15,7 +15,7 @@ import { lasting, Sample } from '../../../../harness/watching/scraped';
 import { CLUSTER, declare } from '../declaration';
 import { CloudNativePgWorld, HEALING_SECONDS } from '../world';
 
-const PORT = 9187;
+const PORT_NAME = 'metrics';
 const LAST_BACKUP = 'barman_cloud_cloudnative_pg_io_last_available_backup_timestamp';
 /** Long enough for the slowest alert, and within the two hours of `lasting`. */
 const AT = '90m';
@@ -30,9 +30,14 @@ export function needed(rules: Rules): string[] {
 }
 
 /** Times are relative to now, because the clock of promtool starts at 0. */
-export async function scrapeInstance({ metadata, status }: KubeObject, metrics: readonly string[]): Promise<Sample[]> {
+export async function scrapeInstance(
+  { metadata, spec, status }: KubeObject,
+  metrics: readonly string[],
+): Promise<Sample[]> {
+  const port = spec.containers[0].ports.find(({ name }: { name: string }) => name === PORT_NAME);
+  expected(port !== undefined, `${metadata.name} has no port ${PORT_NAME}`);
   const text = await (
-    await fetch(`http://${status.podIP}:${PORT}/metrics`, { signal: AbortSignal.timeout(30_000) })
+    await fetch(`http://${status.podIP}:${port.containerPort}/metrics`, { signal: AbortSignal.timeout(30_000) })
   ).text();
   return [...text.matchAll(/^(\w+)(?:\{(.*)\})? (\S+)$/gm)]
     .filter(([, metric]) => metrics.includes(metric))
@@ -44,35 +49,17 @@ export async function scrapeInstance({ metadata, status }: KubeObject, metrics: 
 }
 
 /** Reads the needed metrics of the pods that the PodMonitor selects. */
-async function scraped(world: CloudNativePgWorld): Promise<Sample[]> {
-  const {
-    selector,
-    podMetricsEndpoints: [{ port }],
-  } = declare(world.declaration).find(({ kind }) => kind === 'PodMonitor')!.spec;
+export async function scraped(world: CloudNativePgWorld): Promise<Sample[]> {
+  const { selector, podMetricsEndpoints } = declare(world.declaration).find(({ kind }) => kind === 'PodMonitor')!.spec;
+  expected(podMetricsEndpoints[0].port === PORT_NAME, `the PodMonitor names the port ${podMetricsEndpoints[0].port}`);
+  const expressions: { key: string; values: string[] }[] = selector.matchExpressions ?? [];
+  const labels = [
+    ...Object.entries(selector.matchLabels).map((label) => label.join('=')),
+    ...expressions.map(({ key, values }) => `${key} in (${values})`),
+  ];
   const metrics = needed(rulesOf(world));
-  const pods = await world.api.list(
-    world.of(
-      'Pod',
-      'v1',
-      Object.entries(selector.matchLabels)
-        .map((label) => label.join('='))
-        .join(),
-    ),
-  );
-  return (
-    await Promise.all(
-      pods.map((pod) => {
-        const { metadata, spec } = pod;
-        expected(
-          spec.containers[0].ports.some(
-            (each: Record<string, unknown>) => each.name === port && each.containerPort === PORT,
-          ),
-          `${metadata.name} has no port ${port}`,
-        );
-        return scrapeInstance(pod, metrics);
-      }),
-    )
-  ).flat();
+  const pods = await world.api.list(world.of('Pod', 'v1', labels.join()));
+  return (await Promise.all(pods.map((pod) => scrapeInstance(pod, metrics)))).flat();
 }
 
 /** No alert fires with the real metrics, and each fires if the value that it watches is replaced. */

@@ -1,4 +1,4 @@
-import { claimSelector, instanceSelector } from './names';
+import { claimSelector, hasPooler, instanceSelector, poolerSelector } from './names';
 import { siteBehindAlert } from './site-delay';
 import { manualPageUrl } from '../../../../core/metrics/alerts';
 import { AlertPlan, AlertSeverity, WorkloadPlan } from '../../../../core/plan';
@@ -29,7 +29,12 @@ type Alert = Omit<AlertPlan, 'runbook'>;
 /** Returns the alerts of a cluster. */
 export function cloudNativePgAlerts(plan: WorkloadPlan, runbooks = RUNBOOKS): AlertPlan[] {
   const pods = instanceSelector(plan);
-  const primaryAlerts = [...instanceAlerts(plan, pods), volumeAlert(claimSelector(plan)), ...backupAlerts(plan, pods)];
+  const primaryAlerts = [
+    ...instanceAlerts(plan, pods),
+    ...(hasPooler(plan) ? poolerAlerts(poolerSelector(plan)) : []),
+    volumeAlert(claimSelector(plan)),
+    ...backupAlerts(plan, pods),
+  ];
   const siteAlerts =
     plan.pair?.isPrimary === false
       ? [siteBehindAlert(plan, pods), ...primaryAlerts.filter(({ name }) => !PRIMARY_SITE_ALERTS.includes(name))]
@@ -143,6 +148,29 @@ function primaryIsolatedAlert(podSelector: string, replicas: number): Alert {
   };
 }
 
+function poolerAlerts(podSelector: string): Alert[] {
+  return [
+    {
+      name: 'PostgresPoolerDown',
+      rule: 'availability/single-point',
+      severity: CRITICAL,
+      // The exporter outlives PgBouncer, and has no metric `up`.
+      expression: `absent(cnpg_pgbouncer_last_collection_error${podSelector} == 0)`,
+      forSeconds: 120,
+      summary: 'No pod of the pooler answers, or none is scraped.',
+    },
+    {
+      name: 'PostgresPoolerClientsWait',
+      rule: 'availability/single-point',
+      severity: WARNING,
+      // In a busy pool some client always waits for a moment, so this reads the wait of the oldest one.
+      expression: `max by (database, user) (cnpg_pgbouncer_pools_maxwait${podSelector}) >= 1`,
+      forSeconds: 300,
+      summary: 'Clients of {{ $labels.user }} wait {{ $value }} s for a connection to {{ $labels.database }}.',
+    },
+  ];
+}
+
 function volumeAlert(claims: string): Alert {
   return {
     name: 'PostgresVolumeFilling',
@@ -160,6 +188,11 @@ function backupAlerts(plan: WorkloadPlan, podSelector: string): Alert[] {
   const interval = maxCronIntervalSeconds(name, 'backup.schedule', backup.schedule);
   // At a replica site, the instance that reads the other store also archives.
   const onPrimary = pair?.isPrimary === false ? '' : ` and on (pod) cnpg_pg_replication_in_recovery${podSelector} == 0`;
+  const lastBackup = `(max(barman_cloud_cloudnative_pg_io_last_available_backup_timestamp${podSelector}) or vector(0))`;
+  // The plugin records only a failure of its command. The operator records all, such as a deleted pod, but its metric is
+  // deprecated, and a replica site lacks it.
+  const failures =
+    '__name__=~"cnpg_collector_last_failed_backup_timestamp|barman_cloud_cloudnative_pg_io_last_failed_backup_timestamp"';
   return [
     {
       name: 'PostgresArchiveFailing',
@@ -172,12 +205,21 @@ function backupAlerts(plan: WorkloadPlan, podSelector: string): Alert[] {
     },
     archiveBehindAlert(plan, podSelector, onPrimary),
     {
+      name: 'PostgresBackupFailed',
+      rule: 'recovery/provided',
+      severity: WARNING,
+      expression: `max(${podSelector.replace('{', `{${failures},`)}) > ${lastBackup}`,
+      forSeconds: 300,
+      summary: 'The last base backup has failed.',
+    },
+    {
       name: 'PostgresBackupOld',
       rule: 'recovery/provided',
       severity: WARNING,
-      expression: `time() - (max(barman_cloud_cloudnative_pg_io_last_available_backup_timestamp${podSelector}) or vector(0)) > ${interval}`,
-      // a backup that has started needs this long to end
-      forSeconds: Math.max(3600, backup.restoresSeconds),
+      expression: `time() - ${lastBackup} > ${interval}`,
+      // A backup that has started needs this long to end. After a longer wait than the interval, the next backup would
+      // hide a missed one.
+      forSeconds: Math.max(3600, Math.min(backup.restoresSeconds, interval)),
       summary: 'The last scheduled backup has not been completed.',
     },
   ];

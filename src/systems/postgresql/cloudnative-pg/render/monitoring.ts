@@ -1,5 +1,5 @@
 import { cloudNativePgAlerts } from './alerts';
-import { instanceLabels } from './names';
+import { scrapedPods } from './names';
 import { cloudNativePgDashboard } from './panels';
 import { ScrapeDiscovery, WorkloadPlan } from '../../../../core/plan';
 import { Manifest } from '../../../../render/builtin/manifest';
@@ -16,7 +16,7 @@ export function monitoringObjects(plan: WorkloadPlan): Manifest[] {
   if (!monitoring) return [];
   return [
     ...(monitoring.scrape.discovery === ScrapeDiscovery.POD_MONITOR
-      ? [podMonitorForSelector(plan, monitoring.scrape, monitoring.port, { matchLabels: instanceLabels(plan) })]
+      ? [podMonitorForSelector(plan, monitoring.scrape, monitoring.port, scrapedPods(plan))]
       : []),
     alertRules(plan, {
       ...monitoring,

@@ -1,5 +1,5 @@
 import { METRICS_PORT_NUMBER } from './monitoring';
-import { clusterLabels } from './names';
+import { clusterLabels, hasPooler, POOLER_METRICS_PORT } from './names';
 import type * as k8s from '../../../../core/manifests/k8s';
 import { lazy } from '../../../../core/manifests/write/lazy';
 import { PrincipalPlan, TaskPlan, WorkloadPlan } from '../../../../core/plan';
@@ -28,6 +28,7 @@ export function clusterNetworkPolicy(
     ports: ports.map((port) => ({ port, protocol: 'TCP' })),
   });
   const clusterPods = pods(clusterLabels(plan));
+  const metricsPorts = [METRICS_PORT_NUMBER, ...(hasPooler(plan) ? [POOLER_METRICS_PORT] : [])];
   const admittedTasks = () => [
     SETUP,
     ...(plan.backup?.drill ? [HEARTBEAT] : []),
@@ -54,7 +55,7 @@ export function clusterNetworkPolicy(
             PORT.containerPort,
           ),
         ),
-        ...(plan.monitoring ? [rule([namespacePeer(plan.monitoring.collectorNamespace)], METRICS_PORT_NUMBER)] : []),
+        ...(plan.monitoring ? [rule([namespacePeer(plan.monitoring.collectorNamespace)], ...metricsPorts)] : []),
         // Load balancers and nodes may replace the address of an external client, so no range can select it.
         ...(plan.endpoints.some(({ exposure }) => exposure) ? [rule(undefined, PORT.containerPort)] : []),
       ],

@@ -1,19 +1,21 @@
-import { Lazy } from 'cdk8s';
-import { API_VERSION, POOLER_LABEL } from './names';
+import { API_VERSION, POOLER_LABEL, POOLER_METRICS_PORT } from './names';
+import { poolSizes } from './pool-sizes';
 import { clientTlsMode } from './pooler-settings';
 import { poolerHostRules } from './roles';
 import type * as k8s from '../../../../core/manifests/k8s';
+import { lazy } from '../../../../core/manifests/write/lazy';
 import { PrincipalPlan, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
 import { helperPodOptions } from '../../../../core/platform/defaults';
 import { podDisruptionBudget } from '../../../../render/builtin/controllers/pod-disruption-budget';
 import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
+import { scrapeAnnotationsForPort } from '../../../../render/builtin/monitoring/pod-monitor';
 import { partName } from '../../../../render/builtin/names';
 import { addedVariables } from '../../../../render/builtin/pods/environment';
 import { withContainerLimits } from '../../../../render/builtin/pods/limits';
 import { affinity, topologySpread } from '../../../../render/builtin/pods/placement';
 import { resourceRequirements } from '../../../../render/builtin/pods/pod';
-import { pullPolicy, podSpecAdditions } from '../../../../render/builtin/pods/pod-additions';
+import { mergePodAnnotations, pullPolicy, podSpecAdditions } from '../../../../render/builtin/pods/pod-additions';
 import { addedMounts, addedVolumes } from '../../../../render/builtin/volumes/pod-mounts';
 import { POOLER } from '../../identity';
 
@@ -34,7 +36,7 @@ const DEFAULT_PARAMETERS = {
  */
 const LIVENESS_PROBE: k8s.Probe = {
   failureThreshold: 4,
-  httpGet: { path: '/metrics', port: 9127 },
+  httpGet: { path: '/metrics', port: POOLER_METRICS_PORT },
   initialDelaySeconds: 30,
   periodSeconds: 5,
   terminationGracePeriodSeconds: 2,
@@ -53,6 +55,10 @@ export function poolerObjects(path: string, plan: WorkloadPlan, principals: () =
   const [endpoint] = plan.endpoints;
   const podAdditions = helperPodOptions(plan.site, pod);
   const name = partName(plan, POOLER);
+  const labels = orNone(pod?.labels);
+  const annotations = orNone(
+    mergePodAnnotations(path, POOLER, scrapeAnnotationsForPort(plan, POOLER_METRICS_PORT), pod),
+  );
   const matchLabels = { [POOLER_LABEL]: name };
   const containerResources = () => withContainerLimits(plan.site, resourceRequirements(pooler.resources));
   const pdbs = plan.pdbs
@@ -76,19 +82,17 @@ export function poolerObjects(path: string, plan: WorkloadPlan, principals: () =
         instances: pooler.replicas,
         pgbouncer: {
           image: pooler.image,
-          parameters: {
+          parameters: lazy(() => ({
             client_tls_sslmode: clientTlsMode(endpoint),
             ...DEFAULT_PARAMETERS,
+            ...poolSizes({ server: plan.components[0], pooler, principals: principals() }),
             ...parameters,
-          },
-          pg_hba: Lazy.any({ produce: () => poolerHostRules(principals(), endpoint) }),
+          })),
+          pg_hba: lazy(() => poolerHostRules(principals(), endpoint)),
           poolMode,
         },
         template: {
-          metadata:
-            orNone(pod?.labels) || orNone(pod?.annotations)
-              ? { annotations: orNone(pod?.annotations), labels: orNone(pod?.labels) }
-              : undefined,
+          metadata: (annotations ?? labels) && { annotations, labels },
           spec: {
             ...podSpecAdditions(pod),
             affinity: affinity(plan, pooler, matchLabels),

@@ -1,13 +1,15 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
+import { Size } from 'cdk8s';
 import { parse } from 'yaml';
-import { Failure, Metrics, PostgresClusterProps } from '../../../../../src';
+import { DataStorage, Failure, Metrics, PostgresClusterProps } from '../../../../../src';
 import { declare, OPERATED, STORE } from '../../declare';
 import { pair } from '../../sites/declare';
 
 interface AlertRule {
   readonly alert: string;
   readonly expr: string;
+  readonly for: string;
   readonly annotations: Record<string, string>;
 }
 
@@ -22,7 +24,7 @@ test('each alert links to its section of the documentation', () => {
     `cloudnative-pg.md#${name.toLowerCase()}`,
   ]);
   const [siteBehind] = pair().west.find('PrometheusRule').spec.groups[0].rules;
-  const own = [...rulesOf({ backup: { store: STORE } }), siteBehind].filter(
+  const own = [...rulesOf({ backup: { store: STORE }, pooler: {} }), siteBehind].filter(
     ({ annotations }) => !annotations.runbook_url.includes('postgresql/alerts.md'),
   );
   expect(own.map(({ alert, annotations }) => [alert, annotations.runbook_url.split('/').at(-1)])).toEqual(sections);
@@ -59,6 +61,14 @@ test("the instances load the query for a stalled disk, and the operator's defaul
   expect(defaults.name).toBe('cnpg-default-monitoring');
   expect(parse(find('ConfigMap', own.name).data[own.key]).disk.metrics).toEqual([{ wait_seconds: expect.anything() }]);
   expect(declare(OPERATED).find('Cluster').spec.monitoring).toBeUndefined();
+});
+
+test.each([
+  [10, '60m'],
+  [2048, '1440m'],
+])('with %i GiB, a failed daily backup alerts after 5 minutes, and a missing one after %s', (gibibytes, wait) => {
+  const rules = rulesOf({ backup: { store: STORE }, storage: DataStorage.persistent(Size.gibibytes(gibibytes)) });
+  expect(rules.filter(({ alert }) => alert.startsWith('PostgresBackup')).map((rule) => rule.for)).toEqual(['5m', wait]);
 });
 
 test('the thresholds follow from the number of instances and from the schedule', () => {

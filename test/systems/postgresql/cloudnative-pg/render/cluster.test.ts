@@ -1,13 +1,6 @@
 import { Duration } from 'cdk8s';
 import { Secret } from 'cdk8s-plus-27';
-import {
-  Failure,
-  Metrics,
-  ObjectStore,
-  PostgresClusterProps,
-  PostgresPoolMode,
-  PostgresVersion,
-} from '../../../../../src';
+import { Failure, Metrics, ObjectStore, PostgresClusterProps, PostgresVersion } from '../../../../../src';
 import { declare, OPERATED, STORE } from '../../declare';
 
 type Props = Partial<PostgresClusterProps>;
@@ -211,15 +204,6 @@ test("the pooler has a PDB for its pods, and the user's settings replace the def
 test('a pooler whose admin console does not answer is restarted', () => {
   const [container] = operated({ pooler: { replicas: 2 } }).find('Pooler').spec.template.spec.containers;
   expect(container.livenessProbe.httpGet).toEqual({ path: '/metrics', port: 9127 });
-});
-
-test('the pods of the pooler share the connections of the server if each session holds one', () => {
-  const size = (props: Props) => operated(props).find('Pooler').spec.pgbouncer.parameters.default_pool_size;
-  expect([
-    size({ pooler: {} }),
-    size({ pooler: { replicas: 3 }, config: { max_connections: '310' } }),
-    size({ pooler: { mode: PostgresPoolMode.TRANSACTION } }),
-  ]).toEqual(['45', '100', undefined]);
 });
 
 test('the network policy admits the operator to the status port, and Prometheus only with metrics', () => {
