@@ -114,7 +114,7 @@ function methodsOf(fqn) {
   return [...[base, ...interfaces].filter(hasMethods).flatMap(methodsOf), ...methods];
 }
 
-/** The calls with which users declare something. The library itself calls the methods that take requests, such as IDataEngine.plan(). */
+/** The calls with which users declare something. The library itself calls the methods that take requests, such as IClusterEngine.describe(). */
 function callsOf(methods) {
   const declares = ({ parameters = [] }) => !parameters.some(({ type }) => type.fqn?.endsWith('Request'));
   return Object.fromEntries(methods.filter(declares).map((method) => [method.name, call(method)]));
@@ -132,6 +132,8 @@ function shapes() {
     };
     described({ fqn });
   }
+  // The library checks what an engine returns.
+  addStruct('cdk8s-data.EngineSpec');
   return { structs, required, enums, members, types };
 }
 

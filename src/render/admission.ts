@@ -28,8 +28,11 @@ export function withPlatformMinCpu(plan: WorkloadPlan, hasOperator: boolean): Wo
 
 /** Raises the CPU of the main container until all containers of the pod together request the minimum. */
 function withMinCpuRequest(minCpuMillis: number, component: ComponentPlan): ComponentPlan {
-  const { resources, sidecars = [] } = component;
-  const cpuMillis = sidecars.reduce((rest, sidecar) => rest - (sidecar.cpuMillis ?? 0), minCpuMillis);
+  const { resources, sidecars = [], addedContainers = [] } = component;
+  const cpuMillis = [...sidecars, ...addedContainers.map((added) => added.resources)].reduce(
+    (rest, sidecar) => rest - (sidecar.cpuMillis ?? 0),
+    minCpuMillis,
+  );
   if ((resources.cpuMillis ?? resources.cpuLimitMillis ?? 0) >= cpuMillis) return component;
   const cpuLimitMillis = resources.cpuLimitMillis && Math.max(resources.cpuLimitMillis, cpuMillis);
   return { ...component, resources: { ...resources, cpuMillis, cpuLimitMillis } };
@@ -52,10 +55,10 @@ function ephemeralStorageWarnings(
   { site: { admission } }: WorkloadPlan,
   component: ComponentPlan,
 ): Omit<Problem, 'path'>[] {
-  const { name, sidecars = [], temporaryBytes = 0, resources } = component;
+  const { name, sidecars = [], addedContainers = [], temporaryBytes = 0, resources } = component;
   if (admission?.maxEphemeralStorageBytes === undefined || resources.extendedResources) return [];
   const requestedBytes =
-    (admission.limits?.ephemeralStorageBytes ?? 0) * (1 + sidecars.length) +
+    (admission.limits?.ephemeralStorageBytes ?? 0) * (1 + sidecars.length + addedContainers.length) +
     nodeDiskVolumeBytes(component) +
     temporaryBytes;
   return requestedBytes <= admission.maxEphemeralStorageBytes

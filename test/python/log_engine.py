@@ -1,60 +1,74 @@
-"""The engine of test/fixtures/log-engine.ts in Python, because engines can be written in any language that jsii supports."""
+"""LogEngineWithUsers of test/fixtures/log-engine.ts in Python: engines can be written in any language of jsii."""
+
 import jsii
-from cdk8s import App, Chart, Size
+from cdk8s import App, Chart, Duration, Size
 from cdk8s_data import (
-    Audience, PdbPlan, CertificatePlan, ProbePlan, ComponentKind, ComponentPlan, Credentials, DataCluster, DataStorage, Domain,
-    EndpointPlan, EndpointRole, Failure, TerminationPlan, GroupPlan, IDataEngine, LossEffect, PlacementPlan, PortPlan, ResourcePlan,
-    MemberSelection, Takeover, UpdateStrategy, UpdatePlan, VolumePlan, WorkloadPlan,
+    Credentials,
+    DataCluster,
+    DataStorage,
+    EngineContainer,
+    EnginePort,
+    EngineSpec,
+    EngineStatefulSet,
+    IClusterEngine,
+    PortAccess,
+    Replication,
 )
+from cdk8s_plus_27 import ContainerProps, ContainerResources, Deployment, EnvValue, Handler, MemoryResources, Probe
+
+IMAGE = "registry.example.com/log:1.0.0"
 
 
-@jsii.implements(IDataEngine)
+@jsii.implements(IClusterEngine)
 class LogEngine:
-    def plan(self, request):
-        majority = int(request.replicas) // 2 + 1
-        return WorkloadPlan(
-            name=request.name,
-            namespace_name=request.namespace_name,
+    def describe(self, request):
+        peers = [request.pod_host("member", pod) for pod in request.pod_names("member")]
+        cache = int(request.memory.to_mebibytes() if request.memory else 256) // 2
+        env = {"ADMIN_PASSWORD": request.generated_password("admin")}
+        users = [f"{one.user_name} {'r' if one.read_only else 'rw'} {one.password_file}\n" for one in request.clients]
+        return EngineSpec(
             system="log",
             version="1.0.0",
-            promise=request.guarantees,
-            site=request.site,
-            components=[ComponentPlan(
-                name="member",
-                life=ComponentKind.STATEFUL_SET,
-                replicas=request.replicas,
-                image="registry.example.com/log:1.0.0",
-                user=1000,
-                resources=ResourcePlan(memory_bytes=request.resources.memory_bytes or 256 * 1024 * 1024),
-                ports=[PortPlan(name="log", number=7000, audience=Audience.CLIENTS, peers=["member"])],
-                volumes=[VolumePlan(
-                    name="data", path="/data", bytes=request.storage.bytes, durable=request.storage.durable, retain=request.storage.retain,
-                )],
-                gate=ProbePlan(command=["/log", "caught-up"], every_seconds=10, timeout_seconds=5),
-                termination=TerminationPlan(wait_seconds=0, stop_seconds=30, grace_seconds=60),
-                placement=[PlacementPlan(over=Domain.HOST, at_most=1, hard=request.guarantees.survives != Failure.NONE)],
-                update=UpdatePlan(order=UpdateStrategy.ROLLING_UPDATE),
-            )],
-            groups=[GroupPlan(
-                name="quorum", components=["member"], copies=request.replicas, serves_with=majority, acknowledged_by=majority, votes=True,
-                takeover=Takeover.SYSTEM, loss_of_one=LossEffect.NOTHING, holds_state=True,
-            )],
-            budgets=[PdbPlan(components=["member"], max_unavailable=1)] if request.replicas > 1 else [],
-            endpoints=[EndpointPlan(
-                name="log", component="member", port="log", role=EndpointRole.ANY, told=MemberSelection.ALL, encrypted=True,
-                credentials=Credentials.CERTIFICATE,
-            )],
-            certificates=[CertificatePlan(
-                name="member", secret_name=f"{request.name}-member-tls", common_name=request.name,
-                organization=request.namespace_name, dns_names=[request.name],
-            )],
-            tasks=[],
-            accepted_risks=request.accepted_risks,
-            conflicts=[],
+            run_as_user=1000,
+            credentials=Credentials.PASSWORD,
+            tls_path="/tls",
+            stateful_sets=[
+                EngineStatefulSet(
+                    name="member",
+                    container=EngineContainer(
+                        image=IMAGE,
+                        env={"CACHE_MIB": EnvValue.from_value(str(cache)), **env},
+                        files={"/etc/log/peers": "\n".join(peers)},
+                        resources=ContainerResources(memory=MemoryResources(limit=Size.mebibytes(256))),
+                        readiness=Probe.from_command(["/log", "caught-up"], timeout_seconds=Duration.seconds(5)),
+                        pre_stop=Handler.from_command(["/log", "hand-over"]),
+                    ),
+                    ports=[EnginePort(name="log", container_port=7000, access=PortAccess.CLIENTS)],
+                    data_path="/data",
+                    replication=Replication.quorum(),
+                    termination_grace_period=Duration.seconds(60),
+                )
+            ],
+            setup_job=EngineContainer(
+                image=IMAGE,
+                command=["/log", "set-users", request.host, "/etc/log/users"],
+                env=env,
+                files={"/etc/log/users": "".join(users)},
+            ),
+            client_env={"LOG_URL": f"logs://{request.host}:7000"},
         )
 
 
 app = App()
 chart = Chart(app, "journal", namespace="orders")
-DataCluster(chart, "journal", engine=LogEngine(), replicas=3, storage=DataStorage.persistent(Size.gibibytes(1)))
+journal = DataCluster(
+    chart,
+    "journal",
+    engine=LogEngine(),
+    replicas=3,
+    storage=DataStorage.persistent(Size.gibibytes(1)),
+    resources=ContainerResources(memory=MemoryResources(limit=Size.gibibytes(1))),
+)
+for name, read_only in [("web", False), ("reports", True)]:
+    journal.admit_client(Deployment(chart, name, containers=[ContainerProps(image="web:1")]), read_only=read_only)
 app.synth()

@@ -1,4 +1,6 @@
 // The steps of CHANGELOG.md that programs of the baseline need, as edits of their text.
+import { readFileSync } from 'fs';
+import { join } from 'path';
 import { Program } from './programs';
 
 export interface UpgradeStep {
@@ -18,8 +20,11 @@ export interface CheckStep extends UpgradeStep {
   readonly systems: readonly string[];
 }
 
+/** An engine is written anew. The dollar signs are doubled for `replaceAll()`. */
+const ETCD_ENGINE = readFileSync(join(__dirname, '../../examples/own-engine/etcd.ts'), 'utf8').split('$').join('$$');
+
 export const SYNTHESIS_STEPS: readonly SynthesisStep[] = [
-  { entry: '`takesPodOptions`', edits: [['takesPodOptions: true,', '']] },
+  { entry: '`IDataEngine`', edits: [[/^[^]*class Etcd implements IDataEngine[^]*$/g, ETCD_ENGINE]] },
   { entry: '`inheritsConverters`', edits: [['inheritsConverters: true, ', '']] },
   { entry: '`exclusivePool`', edits: [[', exclusivePool: true', '']] },
   {

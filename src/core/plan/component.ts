@@ -2,6 +2,7 @@ import { ProbePlan, TerminationPlan } from './probe';
 import { SidecarPlan } from './sidecar';
 import { JobPlan } from './job';
 import { CloudIdentity } from './identity';
+import { ContainerPlan, VariablePlan } from './container';
 import { DestinationPlan } from './network';
 import { ObjectStoreRequest } from './object-store';
 import { PlacementPlan } from './placement';
@@ -207,6 +208,16 @@ export interface ComponentPlan {
    */
   readonly sidecars?: SidecarPlan[];
   /**
+   * Containers that run beside the main one, with its mounts but with their own variables. Built-in objects only.
+   * @default - none
+   */
+  readonly addedContainers?: ContainerPlan[];
+  /**
+   * Such containers that run before the main one.
+   * @default - none
+   */
+  readonly initContainers?: ContainerPlan[];
+  /**
    * The user's program that the component runs.
    * @default - none: the component runs the system itself
    */
@@ -239,6 +250,11 @@ export interface ComponentPlan {
    * @default - none
    */
   readonly environment?: Record<string, string>;
+  /**
+   * Environment variables with references or with any source. Built-in objects only.
+   * @default - none
+   */
+  readonly variables?: VariablePlan[];
   /**
    * Environment variables with values that are known when the pod starts: `{ POD_IP: PodField.ADDRESS }`.
    * @default - none
@@ -313,7 +329,7 @@ export interface ComponentPlan {
   readonly prepare?: PreparePlan;
   /**
    * Absolute path of the writable in-memory folder that contains `files/`, `zone` and `founder`.
-   * Required with `prepare`, and with `files` unless `filesPath` is set.
+   * Required with `prepare`, and with `files` unless `filesPath` or the `path` of each file is set.
    * @default - none
    */
   readonly runPath?: string;
@@ -394,6 +410,11 @@ export interface ComponentPlan {
    * @default - none: the container is restarted only if its process ends
    */
   readonly livenessProbe?: ProbePlan;
+  /**
+   * Startup probe. The other probes begin when it has passed.
+   * @default - none
+   */
+  readonly startupProbe?: ProbePlan;
   /**
    * The preStop hook and the termination grace period.
    * @default - no hook, and the 30 seconds of Kubernetes

@@ -6,6 +6,7 @@ export type * from './probe';
 export * from './claim';
 export type * from './sidecar';
 export * from './component';
+export type * from './container';
 export type * from './content';
 export * from './endpoint';
 export * from './exposure';

@@ -1,24 +1,47 @@
 /**
- * An address of the pod that responds over plain HTTP. Status codes from 200 to 399 count as success.
+ * An address of the pod that responds over HTTP. Status codes from 200 to 399 count as success.
  */
 export interface HttpGetPlan {
-  /** Name of the component's port. */
-  readonly port: string;
+  /** The name of a port of the container, or a number. */
+  readonly port: string | number;
+  /** @default - the pod's address */
+  readonly host?: string;
+  /** @default false */
+  readonly https?: boolean;
   /** The path, `/readyz`. */
   readonly path: string;
 }
 
 /**
- * A readiness or liveness probe.
+ * A port of the pod that accepts connections.
+ */
+export interface TcpSocketPlan {
+  /** The name of a port of the container, or a number. */
+  readonly port: string | number;
+  /** @default - the pod's address */
+  readonly host?: string;
+}
+
+/**
+ * A readiness, liveness or startup probe.
  */
 export interface ProbePlan {
-  /** The command and its arguments. Exit code 0 counts as success. Empty with `http`. */
+  /** The command and its arguments. Exit code 0 counts as success. Empty with `httpGet` or `tcpSocket`. */
   readonly command: string[];
   /**
    * An HTTP request that is sent instead of running a command.
    * @default - none: the command is run
    */
   readonly httpGet?: HttpGetPlan;
+  /**
+   * A connection that is opened instead of running a command.
+   * @default - none: the command is run
+   */
+  readonly tcpSocket?: TcpSocketPlan;
+  /** @default 0 */
+  readonly initialDelaySeconds?: number;
+  /** @default 1 */
+  readonly successThreshold?: number;
   /** Seconds between two runs. */
   readonly periodSeconds: number;
   /** Seconds after which a run counts as failed. The command ends before this time. */

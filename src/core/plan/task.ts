@@ -1,4 +1,5 @@
 import { PolicyRule } from './component';
+import { VariablePlan } from './container';
 import { CloudIdentity } from './identity';
 import { DestinationPlan } from './network';
 import { ObjectStoreRequest } from './object-store';
@@ -106,6 +107,18 @@ export interface TaskPlan {
    * @default - none
    */
   readonly environment?: Record<string, string>;
+  /**
+   * Environment variables with references or with any source. With them, `$(NAME)` in `command` is a reference too. Not
+   * with `job`.
+   * @default - none
+   */
+  readonly variables?: VariablePlan[];
+  /**
+   * The command of an init container with the plan's `scriptImage`. Only that container then gets the token for
+   * `permissions`, and it gets no Secrets. Not with `job`.
+   * @default - none
+   */
+  readonly initCommand?: string[];
   /**
    * The variables of `environment` that have one record on each line, and may be of any length. Above 16 KiB such a
    * variable is empty, and its lines are in the files `/etc/task/lists/<part>/<variable>`.

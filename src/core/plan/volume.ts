@@ -139,6 +139,11 @@ export interface FilePlan {
   /** The full content. */
   readonly content: string;
   /**
+   * The absolute path at which only this file is mounted.
+   * @default - it is in the folder with the other files
+   */
+  readonly path?: string;
+  /**
    * Whether a changed file restarts the pods. Otherwise each pod keeps the file that it started with.
    * @default true
    */

@@ -18,6 +18,7 @@ import { ShareOptions } from '../../workloads/cluster/clients/share-options';
 import { TLS_FLAG } from '../../workloads/cluster/clients/tls-requirement';
 import { ClusterProps, DevelopmentClusterProps } from '../../workloads/cluster/cluster-props';
 import { DataCluster } from '../../workloads/cluster/data-cluster';
+import { asClusterEngine } from '../../workloads/cluster/library-engine';
 import { declaredContents } from '../../workloads/cluster/declared-contents';
 import { MemberSize, withDevelopmentDefaults } from '../../workloads/cluster/development';
 
@@ -63,7 +64,7 @@ export class CassandraCluster extends DataCluster {
    * @throws if the declaration is not valid; the error contains the construct's path, the problem and the fix
    */
   constructor(scope: Construct, id: string, props: CassandraClusterProps) {
-    super(scope, id, { ...props, engine: new CassandraEngine(props, true) });
+    super(scope, id, { ...props, engine: asClusterEngine(new CassandraEngine(props, true)) });
     const { plan } = this;
     const hasOperator = props.operator !== undefined;
     this.keepsAcknowledgedWrites = plan.guarantees.keepsAcknowledgedWrites;

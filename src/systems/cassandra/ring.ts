@@ -8,8 +8,9 @@ import { refuse } from '../../core/guarantees/message';
 import { formatCount, suggestLowerSurvives } from '../../core/guarantees/words';
 import { Domain, Failure, GroupPlan, LossEffect, PlacementPlan, Takeover, WorkloadPlan } from '../../core/plan';
 import { checkWholeNumber } from '../../core/props/values';
-import { EngineRequest, optionEdit } from '../../workloads/cluster/cluster-declaration';
+import { optionEdit } from '../../workloads/cluster/cluster-declaration';
 import { PlanRequest } from '../../workloads/cluster/engine';
+import { RequestWithOptions } from '../../workloads/cluster/library-engine';
 import { drainingOrdinals } from '../../workloads/cluster/members/draining';
 import { memberPlacement } from '../../workloads/cluster/members/placement';
 
@@ -80,7 +81,7 @@ export function resolveRing(
 }
 
 /** Returns the edit to the usual replication factor, for the errors of rules. */
-export function replicationFactorEdits(): PropEdits<EngineRequest<CassandraOptions>> {
+export function replicationFactorEdits(): PropEdits<RequestWithOptions<CassandraOptions>> {
   const threeCopies = optionEdit<CassandraOptions>(fix`write replicationFactor: 3`, () => ({ replicationFactor: 3 }));
   return { rules: COUNTING_RULES, edits: [threeCopies] };
 }

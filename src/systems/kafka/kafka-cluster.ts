@@ -42,6 +42,7 @@ import { encryptedHosts } from '../../workloads/cluster/clients/tls-requirement'
 import { ClusterProps, DevelopmentClusterProps } from '../../workloads/cluster/cluster-props';
 import { DataCluster } from '../../workloads/cluster/data-cluster';
 import { developmentResources, MemberSize, withDevelopmentDefaults } from '../../workloads/cluster/development';
+import { asClusterEngine } from '../../workloads/cluster/library-engine';
 
 /** The smallest memory that server/memory.ts accepts. */
 const DEVELOPMENT_SIZE: MemberSize = { cpuMillis: 50, memoryMebibytes: 768 };
@@ -129,7 +130,7 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
    */
   constructor(scope: Construct, id: string, props: KafkaClusterProps) {
     const engine = new KafkaEngine(props);
-    super(scope, id, { ...props, engine });
+    super(scope, id, { ...props, engine: asClusterEngine(engine) });
     this.plaintext = props.plaintext ?? false;
     // without draining brokers
     this.activeBrokers = props.replicas - resolveDrainingBrokers(this.node.path, props.replicas, props.draining).length;

@@ -55,6 +55,7 @@ import { encryptedHosts } from '../../workloads/cluster/clients/tls-requirement'
 import { checkPlaintext, ACCEPT_PLAINTEXT } from '../../workloads/cluster/clients/url';
 import { ClusterProps, DevelopmentClusterProps } from '../../workloads/cluster/cluster-props';
 import { DataCluster } from '../../workloads/cluster/data-cluster';
+import { asClusterEngine } from '../../workloads/cluster/library-engine';
 import { declaredContents } from '../../workloads/cluster/declared-contents';
 import { MemberSize, withDevelopmentDefaults } from '../../workloads/cluster/development';
 
@@ -146,7 +147,7 @@ export class PostgresCluster extends DataCluster implements IPostgresCluster {
     // the plan contains a hash of the backups' address
     const backup = withResolvedTokens(scope, options.backup);
     const engine = new PostgresEngine({ ...options, backup }, { setup: false }, props.site);
-    super(scope, id, { ...props, engine });
+    super(scope, id, { ...props, engine: asClusterEngine(engine) });
     const { plan } = this;
     const hasOperator = props.operator !== undefined;
     this.host = dnsName(plan.site, serviceHostName(plan, props.pooler ? POOLER : PRIMARY));

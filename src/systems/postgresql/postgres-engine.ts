@@ -34,7 +34,7 @@ import { restorePlan } from '../../workloads/cluster/backups';
 import { clusterCertificate } from '../../workloads/cluster/clients/credentials';
 import { removalEdits } from '../../workloads/cluster/cluster-declaration';
 import { PlanRequest } from '../../workloads/cluster/engine';
-import { LibraryEngine } from '../../workloads/cluster/own-engine';
+import { LibraryEngine } from '../../workloads/cluster/library-engine';
 import { BackupRequest } from '../../workloads/cluster/rclone';
 import { backupEdits } from '../../workloads/store/backup-edits';
 

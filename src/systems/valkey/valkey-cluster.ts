@@ -46,6 +46,7 @@ import { CommonClusterProps, DevelopmentClusterProps } from '../../workloads/clu
 import { DataCluster } from '../../workloads/cluster/data-cluster';
 import { DataStorage } from '../../workloads/cluster/data-storage';
 import { MemberSize, withDevelopmentDefaults } from '../../workloads/cluster/development';
+import { asClusterEngine } from '../../workloads/cluster/library-engine';
 import { memberAddresses } from '../../workloads/cluster/members/addresses';
 
 const DEVELOPMENT_SIZE: MemberSize = { cpuMillis: 50, memoryMebibytes: 128 };
@@ -114,7 +115,7 @@ export class ValkeyCluster extends DataCluster implements IValkeyCluster {
     super(scope, id, {
       ...checkHasNoOperator(`${scope.node.path}/${id}`, props),
       // the plan contains a hash of the backups' address
-      engine: new ValkeyEngine({ ...props, backup: withResolvedTokens(scope, props.backup) }, true),
+      engine: asClusterEngine(new ValkeyEngine({ ...props, backup: withResolvedTokens(scope, props.backup) }, true)),
       guarantees: guaranteesWithDefaults(props),
       storage: props.storage ?? cacheSnapshotStorage(`${scope.node.path}/${id}`, props),
     });

@@ -1,5 +1,9 @@
-import { IDataEngine, PlanRequest } from './engine';
-import { isOwnEngine, LibraryEngine, planOfOwnEngine } from './own-engine';
+import { PlanRequest } from './engine';
+import { isLibraryEngine, LibraryEngine, RequestWithOptions } from './library-engine';
+import { EngineSpec, IClusterEngine } from './own-engine/engine-spec';
+import { describeEngine } from './own-engine/own-engine';
+import { serversPlan } from './own-engine/servers';
+import { RequestWithSpecEdits, specEdits } from './own-engine/spec-edits';
 import { CLUSTER_GUARANTEES, Declaration, Edit, PropEdits } from '../../core/guarantees/declaration';
 import { replicasEdits } from '../../core/guarantees/edits';
 import { Fix, fix } from '../../core/guarantees/fix';
@@ -7,24 +11,22 @@ import { Rule } from '../../core/guarantees/rule';
 
 /* The edits of a cluster's props that the errors of rules try. */
 
-/** A request together with the options of its engine. */
-export interface EngineRequest<Options> extends PlanRequest {
-  readonly options: Options;
-}
-
 /** Returns the parts of a cluster that its user can change. */
-export function clusterDeclaration(engine: IDataEngine, request: PlanRequest): Declaration {
+export function clusterDeclaration(engine: IClusterEngine | LibraryEngine, request: PlanRequest): Declaration {
   const props = [replicasEdits(request), storageEdits(request)];
-  if (isOwnEngine(engine)) {
-    const plan = (edited: PlanRequest) => planOfOwnEngine(engine, edited);
-    return { request, plan, guarantees: CLUSTER_GUARANTEES, props, hasOwnPlan: true };
+  if (!isLibraryEngine(engine)) {
+    return {
+      request: { ...request, editSpec: (spec: EngineSpec) => spec },
+      plan: (edited: RequestWithSpecEdits) => serversPlan(edited, edited.editSpec(describeEngine(engine, edited).spec)),
+      guarantees: CLUSTER_GUARANTEES,
+      props: [...props, ...specEdits(request, describeEngine(engine, request).spec)],
+    };
   }
-  const libraryEngine = engine as LibraryEngine;
   return {
-    request: { ...request, options: libraryEngine.options },
-    plan: ({ options, ...edited }) => libraryEngine.withOptions(options).plan(edited),
+    request: { ...request, options: engine.options },
+    plan: ({ options, ...edited }) => engine.withOptions(options).plan(edited),
     guarantees: CLUSTER_GUARANTEES,
-    props: [...props, ...libraryEngine.propEdits(request)],
+    props: [...props, ...engine.propEdits(request)],
   };
 }
 
@@ -32,7 +34,7 @@ export function clusterDeclaration(engine: IDataEngine, request: PlanRequest): D
 export function optionEdit<Options>(
   words: Fix,
   change: (options: Options) => Partial<Options>,
-): Edit<EngineRequest<Options>> {
+): Edit<RequestWithOptions<Options>> {
   return {
     fix: words,
     apply: (request) => ({ ...request, options: { ...request.options, ...change(request.options) } }),
@@ -44,7 +46,7 @@ export function removalEdits<Options>(
   options: Options,
   name: keyof Options & string,
   rules: Rule[],
-): PropEdits<EngineRequest<Options>> {
+): PropEdits<RequestWithOptions<Options>> {
   const removal = optionEdit<Options>(fix`remove ${name}`, () => ({ [name]: undefined }) as Partial<Options>);
   return { rules, edits: options[name] ? [removal] : [] };
 }

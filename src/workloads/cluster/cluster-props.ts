@@ -2,7 +2,7 @@ import { ContainerResources } from 'cdk8s-plus-27';
 import { SecretSync } from './clients/secret-sync';
 import { ClusterGuards } from './cluster-guards';
 import { DataStorage } from './data-storage';
-import { IDataEngine } from './engine';
+import { IClusterEngine } from './own-engine/engine-spec';
 import { Certificates } from '../../core/certificates/certificates';
 import { Guarantees } from '../../core/guarantees/guarantees';
 import { Risk } from '../../core/guarantees/risk';
@@ -146,5 +146,5 @@ export interface ClusterProps extends CommonClusterProps {
  */
 export interface DataClusterProps extends ClusterProps {
   /** Your engine for the data system. See docs/own-engine.md. */
-  readonly engine: IDataEngine;
+  readonly engine: IClusterEngine;
 }

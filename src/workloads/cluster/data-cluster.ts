@@ -9,16 +9,18 @@ import {
 import { Construct, IConstruct } from 'constructs';
 import { checkBackupFolders } from './backup-folders';
 import { ClusterUsers, UsersContext } from './clients/cluster-users';
-import { clusterCertificate, PUBLIC_CERTIFICATE } from './clients/credentials';
+import { clusterCertificate, passwordSecretName, PUBLIC_CERTIFICATE } from './clients/credentials';
 import { AdmitClientOptions, AdmitPodsOptions } from './clients/grant-options';
-import { OwnEngineClients } from './clients/own-engine-clients';
 import { ClientProtocol, ClientUser } from './clients/protocol';
 import { clusterDeclaration } from './cluster-declaration';
 import { DataClusterProps } from './cluster-props';
 import { addClusterRecord } from './cluster-rights';
 import { storageOf } from './data-storage';
 import { PlanRequest } from './engine';
-import { annotateGroups, isOwnEngine, planOfOwnEngine } from './own-engine';
+import { isLibraryEngine, LibraryEngine } from './library-engine';
+import { OwnEngineClients } from './own-engine/clients';
+import { IClusterEngine } from './own-engine/engine-spec';
+import { annotateGroups, describeEngine, Description, setupTaskResolver } from './own-engine/own-engine';
 import { withRestartHold } from './restart-hold';
 import { Certificates, secretNameForCertificate } from '../../core/certificates/certificates';
 import { checkIssuerIsNotShared } from '../../core/certificates/shared-issuer';
@@ -28,6 +30,7 @@ import { refuse } from '../../core/guarantees/message';
 import { declareRisks } from '../../core/guarantees/named-violations';
 import { Rule } from '../../core/guarantees/rule';
 import { replaceImage } from '../../core/manifests/image-fields';
+import { oncePerSynthesis } from '../../core/manifests/write/single-validation';
 import {
   CertificatePlan,
   ComponentKind,
@@ -80,7 +83,7 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
   private readonly passwordSecretNames: string[] = [];
   private readonly lateCertificates: CertificatePlan[] = [];
   private readonly provideCaSecret: () => string;
-  private readonly hasOwnEngine: boolean;
+  private readonly ownEngine?: Description;
   private readonly addRights: UsersContext['addRights'];
   private caSecret?: string;
   private ownEngineClients?: OwnEngineClients;
@@ -126,8 +129,10 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
       drainsFirst: props.guards?.scaleIn ?? false,
       acceptedRisks: resolveAcceptedRisks(props.acceptedRisks),
     };
-    this.hasOwnEngine = isOwnEngine(props.engine);
-    const enginePlan = this.hasOwnEngine ? planOfOwnEngine(props.engine, request) : props.engine.plan(request);
+    const engine: IClusterEngine | LibraryEngine = props.engine;
+    const enginePlan = isLibraryEngine(engine)
+      ? engine.plan(request)
+      : (this.ownEngine = describeEngine(engine, request)).plan;
     const guardedPlan = props.guards?.rollout ? withGuardedRollouts(enginePlan) : enginePlan;
     this.basePlan = withRestartHold(path, guardedPlan, renderer, props.holdRestarts);
     if (metrics && !this.basePlan.monitoring) {
@@ -162,9 +167,9 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
         change: 'give one of them another clusterName, or its chart another namespace',
       },
       props.pods,
-      clusterDeclaration(props.engine, request),
+      clusterDeclaration(engine, request),
     );
-    if (this.hasOwnEngine && renderer === BUILTIN_RENDERER) annotateGroups(this.workload);
+    if (this.ownEngine) this.addPartsOfOwnEngine(props.engine, request, this.ownEngine);
     this.addRights = addClusterRecord(this, this.basePlan);
     checkBackupFolders(this, this.basePlan, renderer);
     this._access = renderer.access?.(this.basePlan);
@@ -222,9 +227,9 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
   }
 
   /**
-   * Connects a workload to a cluster with your own engine. It gets network access to the first endpoint, and the
-   * variables `<SYSTEM>_HOST` and `<SYSTEM>_PORT`. If the plan has certificates, it also gets a client certificate for
-   * mTLS, with its paths in `<SYSTEM>_CERT_FILE`, `<SYSTEM>_KEY_FILE` and `<SYSTEM>_CA_FILE`.
+   * Connects a workload to a cluster with your own engine. It gets network access, and the variables `<SYSTEM>_HOST` and
+   * `<SYSTEM>_PORT`. Depending on the engine, it also gets a password in `<SYSTEM>_USERNAME` and `<SYSTEM>_PASSWORD`, or
+   * a certificate in `<SYSTEM>_CERT_FILE` and `<SYSTEM>_KEY_FILE`, and `<SYSTEM>_CA_FILE`.
    * @param workload any workload that takes grants
    * @throws for the library's engines, whose constructs have grants
    */
@@ -323,8 +328,18 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
     this.passwordSecretNames.push(secretName);
   }
 
+  private addPartsOfOwnEngine(engine: IClusterEngine, request: PlanRequest, base: Description): void {
+    annotateGroups(this.workload, base.plan);
+    for (const name of base.passwords) this._addPassword(passwordSecretName(this.clusterName, name));
+    const resolveSetupTask = setupTaskResolver(engine, request, base);
+    const setupTask = () => resolveSetupTask(this.ownEngineClients?.all ?? []);
+    if (base.setupTask) this._addTask(base.setupTask.name, () => setupTask()!);
+    // An engine without that task may depend on its clients too.
+    else this.node.addValidation(oncePerSynthesis(() => void setupTask()));
+  }
+
   private clientsOfOwnEngine(method: string): OwnEngineClients {
-    if (!this.hasOwnEngine) {
+    if (!this.ownEngine) {
       refuse({
         path: this.node.path,
         what: `${method}()`,
@@ -332,7 +347,7 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
         change: "use a grant or admit() of the system's construct, such as KafkaCluster or PostgresCluster",
       });
     }
-    this.ownEngineClients ??= new OwnEngineClients(this, this.basePlan, (protocol) => this._manageUsers(protocol));
+    this.ownEngineClients ??= new OwnEngineClients(this, this.ownEngine, (protocol) => this._manageUsers(protocol));
     return this.ownEngineClients;
   }
 
@@ -399,14 +414,13 @@ function withGuardedRollouts(plan: WorkloadPlan): WorkloadPlan {
   return { ...plan, components };
 }
 
-/** Refuses `guards.scaleIn` if the engine does not support `drainsFirst`, because the guard would have no effect. */
+/** Refuses `guards.scaleIn` if it would have no effect. */
 function checkGuards(path: string, { guards }: DataClusterProps, plan: WorkloadPlan): void {
   if (!guards?.scaleIn || plan.components.some((component) => component.drainsFirst)) return;
   refuse({
     path,
     what: 'guards.scaleIn',
-    got: `true with ${plan.system}`,
-    expected: 'an engine that sets drainsFirst for its components',
-    change: 'remove guards.scaleIn, or make the engine copy drainsFirst from the request',
+    problem: `${plan.system} has no members that must be drained before they are removed`,
+    change: 'remove guards.scaleIn',
   });
 }

@@ -1,5 +1,5 @@
 import { MetricsRequest } from '../../core/metrics/metrics';
-import { AcceptedRisk, PodOptions, GuaranteeFacts, SitePlan, WorkloadPlan } from '../../core/plan';
+import { AcceptedRisk, PodOptions, GuaranteeFacts, SitePlan } from '../../core/plan';
 import { ResourceRequest } from '../../core/props/resources';
 
 /**
@@ -78,16 +78,4 @@ export interface PlanRequest {
   readonly drainsFirst?: boolean;
   /** Rules that may be violated. */
   readonly acceptedRisks: AcceptedRisk[];
-}
-
-/**
- * A data system. An engine turns a declaration into a plan. It creates no Kubernetes objects,
- * and always returns the same plan for the same request.
- */
-export interface IDataEngine {
-  /**
-   * Returns the plan for a declaration.
-   * @throws if the system does not support the declaration
-   */
-  plan(request: PlanRequest): WorkloadPlan;
 }

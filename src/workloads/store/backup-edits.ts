@@ -4,7 +4,8 @@ import { Edit, PropEdits } from '../../core/guarantees/declaration';
 import { Fix, fix } from '../../core/guarantees/fix';
 import { Rule } from '../../core/guarantees/rule';
 import { DeclaredBackup } from '../cluster/backups';
-import { EngineRequest, optionEdit } from '../cluster/cluster-declaration';
+import { optionEdit } from '../cluster/cluster-declaration';
+import { RequestWithOptions } from '../cluster/library-engine';
 
 /** The speeds that a hint may ask for, in MiB per second. Few volumes are faster. */
 const SPEEDS_MIB = [20, 50, 100, 200, 500];
@@ -12,10 +13,10 @@ const SPEEDS_MIB = [20, 50, 100, 200, 500];
 /** Returns the edits of the option `backup` that can provide a recovery objective (RPO or RTO). */
 export function backupEdits<Options extends { readonly backup?: DeclaredBackup }>({
   backup,
-}: Options): PropEdits<EngineRequest<Options>>[] {
+}: Options): PropEdits<RequestWithOptions<Options>>[] {
   const edit = (words: Fix, change: Partial<DeclaredBackup>) =>
     optionEdit<Options>(words, (options) => ({ backup: { ...options.backup, ...change } }) as Partial<Options>);
-  const lists: Edit<EngineRequest<Options>>[][] = [];
+  const lists: Edit<RequestWithOptions<Options>>[][] = [];
   if (backup === undefined) {
     const store = ObjectStore.s3({ bucket: 'shop-backups' });
     lists.push([edit(fix`write backup: { store: ObjectStore.s3({ bucket: 'shop-backups' }) }`, { store })]);

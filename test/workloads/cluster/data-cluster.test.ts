@@ -10,6 +10,8 @@ import {
   Platform,
   Risk,
   Rule,
+  ValkeyCluster,
+  ValkeyVersion,
 } from '../../../src';
 import { LogEngine } from '../../fixtures/log-engine';
 
@@ -29,6 +31,7 @@ describe('a custom engine', () => {
       'Issuer journal-ca',
       'Certificate journal-member',
       'ServiceAccount journal-member',
+      'ConfigMap journal-member',
       'Service journal-member',
       'NetworkPolicy journal-member',
       'StatefulSet journal-member',
@@ -252,13 +255,14 @@ describe('guards', () => {
     expect(() => guarded()).toThrow('got Kubernetes 1.27');
   });
 
-  test('the scale-in guard needs an engine that sets drainsFirst', () => {
+  test("the scale-in guard covers a user's engine, and is refused if no member has data to drain", () => {
     const chart = new Chart(new App(), 'shop', { namespace: 'orders' });
-    expect(
-      () =>
-        new DataCluster(chart, 'journal', { engine: new LogEngine(), replicas: 3, storage, guards: { scaleIn: true } }),
-    ).toThrow(
-      'shop/journal: guards.scaleIn: got true with log, expected an engine that sets drainsFirst for its components',
+    Platform.onPrem({ kubernetesVersion: '1.34' }).applyTo(chart);
+    const props = { replicas: 3, storage: DataStorage.persistent(Size.gibibytes(8)), guards: { scaleIn: true } };
+    new DataCluster(chart, 'journal', { engine: new LogEngine(), ...props });
+    expect(Testing.synth(chart).map(({ metadata }) => metadata.name)).toContain('orders.journal.scale-in');
+    expect(() => new ValkeyCluster(chart, 'cache', { version: ValkeyVersion.V8, ...props })).toThrow(
+      'valkey has no members that must be drained',
     );
   });
 });

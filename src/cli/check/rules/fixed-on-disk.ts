@@ -15,7 +15,7 @@ export const FIXED_ON_DISK: ChangeRule = {
   proves: 'Members with volumes keep their zones, and the values that their volumes were created with, such as a rack.',
   source:
     'Kubernetes, Running in multiple zones, Storage access for zones: https://kubernetes.io/docs/setup/best-practices/multiple-zones/#storage-access-for-zones; ' +
-    'by definition of `fixedOnDisk` in the plan of an engine',
+    'by definition of `immutableSettings` of an engine',
   judge: ({ before, after }, remaining) => {
     if (!before || !after || !isLibraryObject(before) || claimTemplatesOf(before).length === 0) return [];
     return [

@@ -39,9 +39,14 @@ export function hasFiles(component: ComponentPlan): boolean {
   return (component.files ?? []).length > 0 || component.prepare !== undefined;
 }
 
+/** Whether the main container mounts its files from the ConfigMap, so that nothing copies them. */
+export function mountsFilesDirectly({ filesPath, files = [] }: ComponentPlan): boolean {
+  return filesPath !== undefined || (files.length > 0 && files.every(({ path }) => path !== undefined));
+}
+
 /** Whether the pods have the init container. */
 export function hasPrepareContainer(component: ComponentPlan): boolean {
-  return hasFiles(component) && (component.filesPath === undefined || component.prepare !== undefined);
+  return hasFiles(component) && (!mountsFilesDirectly(component) || component.prepare !== undefined);
 }
 
 function needsZone(component: ComponentPlan): boolean {

@@ -352,14 +352,16 @@ function readResources(
   };
 }
 
-/** Reads a probe back into a plan. Returns undefined unless it runs a command or requests the planned URL. */
+/** Reads a probe back into a plan. Returns undefined unless it runs a command or has the planned target. */
 function readProbe(planned: ProbePlan | undefined, probe: k8s.Probe | undefined): ProbePlan | undefined {
   const hasPlannedUrl = probe?.httpGet && planned?.httpGet && isSameHttpTarget(planned.httpGet, probe.httpGet);
-  if (!probe?.exec && !hasPlannedUrl) return undefined;
+  const hasPlannedPort = probe?.tcpSocket && probe.tcpSocket.port === planned?.tcpSocket?.port;
+  if (!probe || !(probe.exec || hasPlannedUrl || hasPlannedPort)) return undefined;
   const failures = probe.failureThreshold ?? 3;
   return {
     command: (probe.exec?.command ?? []).map(unescapeDollars),
     ...(hasPlannedUrl && { httpGet: planned!.httpGet }),
+    ...(hasPlannedPort && { tcpSocket: planned!.tcpSocket }),
     periodSeconds: probe.periodSeconds ?? 10,
     timeoutSeconds: probe.timeoutSeconds ?? 1,
     failureThreshold: failures === 3 ? planned?.failureThreshold : failures,

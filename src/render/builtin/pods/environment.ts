@@ -10,6 +10,7 @@ import {
   PodField,
   PodOptions,
   SecretVariable,
+  VariablePlan,
   WorkloadPlan,
 } from '../../../core/plan';
 import { withoutShadowedVariables } from '../../../core/platform/defaults';
@@ -34,6 +35,17 @@ export function envVars(
 
 export function secretVariable({ name, secretName, key }: SecretVariable): k8s.EnvVar {
   return { name, valueFrom: { secretKeyRef: { key, name: secretName } } };
+}
+
+/** Renders variables with references or sources, sorted by name. */
+export function plannedVariables(variables: VariablePlan[] = []): k8s.EnvVar[] {
+  return variables
+    .map(({ name, value = '', valueFrom }): k8s.EnvVar => ({
+      name,
+      value: escapeExceptReferences(value) || undefined,
+      valueFrom,
+    }))
+    .sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
 /** Renders all of the user's variables, for containers in which the library sets none. */
@@ -135,7 +147,7 @@ export function containerEnvironment(path: string, plan: WorkloadPlan, component
   };
   const reservedNames = [
     ...Object.keys({ ...systemVariables, ...component.fieldRefs }),
-    ...systemSecrets.map(({ name }) => name),
+    ...[...systemSecrets, ...(component.variables ?? [])].map(({ name }) => name),
   ];
   const pod = withoutShadowedVariables(plan.site, component.pod, reservedNames);
   const secretVariables = [...systemSecrets, ...(pod?.secretVariables ?? [])];
@@ -155,6 +167,7 @@ export function containerEnvironment(path: string, plan: WorkloadPlan, component
       ),
     })),
     ...secretVariables.map(secretVariable),
+    ...plannedVariables(component.variables),
     ...Object.entries(component.fieldRefs ?? {}).map(([name, fact]) => fieldVariable(name, POD_FIELD_PATHS[fact])),
   ].sort((a, b) => (a.name < b.name ? -1 : 1));
   const jobNameVariables = needsJobName(component)

@@ -1,4 +1,4 @@
-import { containerEnvironment, secretVariable } from './environment';
+import { containerEnvironment, plannedVariables, secretVariable } from './environment';
 import { exclusiveLabels } from './exclusive-placement';
 import { userTextRenderer } from './late-references';
 import { affinity, topologySpread } from './placement';
@@ -6,10 +6,10 @@ import { withPlatformSettings } from './platform-settings';
 import { addedInitContainers, mergePodAnnotations, mergePodLabels, podSpecAdditions } from './pod-additions';
 import { withPodNameReference } from './pod-name';
 import { containerSecurity, podSecurity } from './pod-security';
-import { escapeDollars } from './variable-expansion';
+import { escapeDollars, escapeExceptReferences, inReferenceOrder } from './variable-expansion';
 import { refuse } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
-import { ProbePlan, ComponentKind, ComponentPlan, ResourcePlan, WorkloadPlan } from '../../../core/plan';
+import { ProbePlan, ComponentKind, ComponentPlan, ContainerPlan, ResourcePlan, WorkloadPlan } from '../../../core/plan';
 import { orNone } from '../../../core/plan/absent';
 import { contentHash } from '../content-hash';
 import { borrowedMount, borrowedVolume, copyFileContainer } from '../init-containers/borrowed-files';
@@ -32,7 +32,7 @@ import { scrapeAnnotations } from '../monitoring/pod-monitor';
 import { componentLabels, FILES_ANNOTATION, serviceAccountName } from '../names';
 import { byteQuantity, cpuQuantity } from '../quantity';
 import { apiAccessMount, apiAccessVolume } from '../rbac/api-access';
-import { configMapName, filesThatRestartPods } from '../volumes/config-map';
+import { configMapName, filesThatRestartPods, singleFileMounts } from '../volumes/config-map';
 import { addedMounts, addedVolumes } from '../volumes/pod-mounts';
 import {
   checkMountPathOverlap,
@@ -80,10 +80,18 @@ export function resourceRequirements(plan: ResourcePlan): k8s.ResourceRequiremen
 function probe(check: ProbePlan | undefined): k8s.Probe | undefined {
   return (
     check && {
-      exec: check.httpGet ? undefined : { command: check.command.map(escapeDollars) },
+      exec: (check.httpGet ?? check.tcpSocket) ? undefined : { command: check.command.map(escapeDollars) },
       failureThreshold: check.failureThreshold ?? 3,
-      httpGet: check.httpGet && { path: check.httpGet.path, port: check.httpGet.port },
+      httpGet: check.httpGet && {
+        host: check.httpGet.host,
+        path: check.httpGet.path,
+        port: check.httpGet.port,
+        scheme: check.httpGet.https ? 'HTTPS' : undefined,
+      },
+      initialDelaySeconds: check.initialDelaySeconds || undefined,
       periodSeconds: check.periodSeconds,
+      successThreshold: check.successThreshold,
+      tcpSocket: check.tcpSocket,
       terminationGracePeriodSeconds: check.terminationGracePeriodSeconds,
       timeoutSeconds: check.timeoutSeconds,
     }
@@ -129,8 +137,26 @@ function mainContainer(
     readinessProbe: probe(component.readinessProbe),
     resources: resourceRequirements(component.resources),
     securityContext: containerSecurity(),
+    startupProbe: probe(component.startupProbe),
     volumeMounts: mounts,
     workingDir: component.workingDir,
+  };
+}
+
+function plannedContainer(container: ContainerPlan, volumeMounts: k8s.VolumeMount[]): k8s.Container {
+  return {
+    name: container.name,
+    image: container.image,
+    command: container.command?.map(escapeExceptReferences),
+    args: container.args?.map(escapeExceptReferences),
+    env: inReferenceOrder(plannedVariables(container.variables)),
+    lifecycle: container.preStop && { preStop: { exec: { command: container.preStop } } },
+    livenessProbe: probe(container.livenessProbe),
+    readinessProbe: probe(container.readinessProbe),
+    resources: resourceRequirements(container.resources),
+    securityContext: containerSecurity(),
+    startupProbe: probe(container.startupProbe),
+    volumeMounts,
   };
 }
 
@@ -177,7 +203,8 @@ function sidecarContainers(
 function checkContainerNames(path: string, component: ComponentPlan, initContainers: k8s.Container[]): void {
   const names = [...new Set([component.name, 'prepare', ...initContainers.map(({ name }) => name)])];
   const added = addedInitContainers(component.pod);
-  for (const sidecar of [...(component.sidecars ?? []), ...(component.pod?.sidecars ?? []), ...added]) {
+  const { sidecars = [], addedContainers = [], initContainers: planned = [] } = component;
+  for (const sidecar of [...sidecars, ...addedContainers, ...planned, ...(component.pod?.sidecars ?? []), ...added]) {
     if (typeof sidecar?.name !== 'string' || names.includes(sidecar.name)) {
       refuse({
         path,
@@ -198,7 +225,7 @@ export function podTemplate(path: string, plan: WorkloadPlan, component: Compone
   const declaredVolumes = component.volumes ?? [];
   const secrets = component.secrets ?? [];
   const borrowed = component.borrowed ?? [];
-  const { configMaps = [], hostPaths = [] } = component;
+  const { configMaps = [], hostPaths = [], filesPath } = component;
   const shared = sharedVolumes(component.shared ?? []);
   const needsTmpVolume = !declaredVolumes.some((volume) => volume.path === '/tmp');
   const live = liveFiles(path, plan, component);
@@ -228,7 +255,10 @@ export function podTemplate(path: string, plan: WorkloadPlan, component: Compone
   ];
   const mounts: k8s.VolumeMount[] = [
     ...(component.runPath !== undefined ? [{ name: 'run', mountPath: component.runPath }] : []),
-    ...(hasFiles(component) && !prepared ? [{ name: 'config', mountPath: component.filesPath!, readOnly: true }] : []),
+    ...(hasFiles(component) && !prepared && filesPath
+      ? [{ name: 'config', mountPath: filesPath, readOnly: true }]
+      : []),
+    ...singleFileMounts('config', component.files),
     ...live.mounts,
     ...(needsTmpVolume ? [temporaryMount()] : []),
     ...workingFiles.mounts,
@@ -269,6 +299,7 @@ export function podTemplate(path: string, plan: WorkloadPlan, component: Compone
   ];
   checkContainerNames(path, component, helpers);
   const initContainers = prepared ? [prepareContainer(path, plan, component), ...helpers] : helpers;
+  const withMounts = (containers: ContainerPlan[] = []) => containers.map((one) => plannedContainer(one, mounts));
   const libraryLabels = {
     ...component.identity?.podLabels,
     ...exclusiveLabels(plan, component),
@@ -293,10 +324,19 @@ export function podTemplate(path: string, plan: WorkloadPlan, component: Compone
         affinity: affinity(plan, component),
         // the user's ServiceAccount decides about its token
         automountServiceAccountToken: component.pod?.existingServiceAccount === undefined ? false : undefined,
-        containers: [main, ...sidecarContainers(path, component, main), ...(component.pod?.sidecars ?? [])],
+        containers: [
+          main,
+          ...sidecarContainers(path, component, main),
+          ...withMounts(component.addedContainers),
+          ...(component.pod?.sidecars ?? []),
+        ],
         // otherwise Kubernetes sets variables for each Service of the namespace, which many images read as settings
         enableServiceLinks: false,
-        initContainers: orNone([...initContainers, ...addedInitContainers(component.pod)]),
+        initContainers: orNone([
+          ...initContainers,
+          ...withMounts(component.initContainers),
+          ...addedInitContainers(component.pod),
+        ]),
         schedulerName: plan.queue?.schedulerName,
         securityContext: podSecurity(path, plan.site, component.name, component.runAsUser),
         serviceAccountName: serviceAccountName(plan, component.name),

@@ -1,4 +1,4 @@
-import { FilePlan, PolicyRule, WorkloadPlan } from '../../../core/plan';
+import { FilePlan, PolicyRule, TaskPlan, WorkloadPlan } from '../../../core/plan';
 import { COMPONENT_LABEL, currentJobConfigMapName, INSTANCE_LABEL, JOB_SELECTOR_VARIABLE } from '../names';
 import { plainScriptText } from '../script-text';
 
@@ -30,5 +30,24 @@ export function jobReplacement(plan: WorkloadPlan, job: string, exclusiveTask: s
       // the names of earlier Jobs are unknown
       { apiGroup: 'batch', resource: 'jobs', verbs: ['delete', 'list'] },
     ],
+  };
+}
+
+/**
+ * Returns the fields of a task whose image may have no bash. An init container deletes the Jobs of other declarations,
+ * and lets only the newest Job start its command.
+ */
+export function jobReplacementStep(
+  plan: WorkloadPlan,
+  job: string,
+): JobReplacement & Pick<TaskPlan, 'initCommand' | 'exclusive'> {
+  const { files, ...replacement } = jobReplacement(plan, job);
+  const withSslClient = (file: FilePlan) =>
+    file === OPENSSL_API_SCRIPT ? { ...file, content: file.content + plainScriptText('ssl-client.sh') } : file;
+  return {
+    ...replacement,
+    files: files.map(withSslClient),
+    initCommand: ['bash', '-c', '. /etc/task/files/replace-jobs.sh; is_current "$CURRENT_TASK"'],
+    exclusive: true,
   };
 }

@@ -12,13 +12,14 @@ import { withDoNotDisrupt } from '../../../core/props/nodes';
 import { withoutAddedContainers } from '../../../core/props/pod';
 import { borrowedMount, borrowedVolume, copyFileContainer } from '../init-containers/borrowed-files';
 import { passwdEntry } from '../init-containers/passwd-entry';
+import { initContainerResources } from '../init-containers/prepare-container';
 import { failurePolicy } from '../jobs/job';
-import { mergeEnvVars } from '../pods/environment';
+import { envVars, mergeEnvVars, plannedVariables } from '../pods/environment';
 import { withPlatformSettings } from '../pods/platform-settings';
 import { mergePodAnnotations, mergePodLabels, podSpecAdditions } from '../pods/pod-additions';
-import { escapeDollars } from '../pods/variable-expansion';
+import { escapeDollars, escapeExceptReferences, inReferenceOrder } from '../pods/variable-expansion';
 import { apiAccessMount, apiAccessVolume, apiCaMount, apiVariables } from '../rbac/api-access';
-import { configMapData } from '../volumes/config-map';
+import { configMapData, singleFileMounts } from '../volumes/config-map';
 import { addedMounts, addedVolumes } from '../volumes/pod-mounts';
 import {
   checkUniqueMounts,
@@ -75,12 +76,15 @@ export function taskJobSpec(
   if (task.command.length === 0) {
     refuse({ path, what: `command of ${part}`, got: 'none', expected: 'a command', change: 'set command' });
   }
-  const { secrets = [], configMaps = [], borrowed = [], secretVariables = [], scratch } = task;
+  const { secrets = [], configMaps = [], borrowed = [], secretVariables = [], variables, scratch, initCommand } = task;
   const usesApiServer = taskHasPermissions(task);
   const environment = { ...(usesApiServer && apiVariables(plan.site)), ...task.environment };
   const lists = splitLongLists(plan, task);
   for (const { variable } of lists) environment[variable] = '';
-  const reservedNames = [...Object.keys(environment), ...secretVariables.map(({ name }) => name)];
+  const reservedNames = [
+    ...Object.keys(environment),
+    ...[...secretVariables, ...(variables ?? [])].map(({ name }) => name),
+  ];
   const pod = withoutShadowedVariables(plan.site, withoutAddedContainers(task.pod), reservedNames);
   const conflicting = pod?.secretVariables?.find(({ name }) => reservedNames.includes(name));
   if (conflicting) {
@@ -91,20 +95,34 @@ export function taskJobSpec(
       change: `remove ${conflicting.name} from pods.secretVariables`,
     });
   }
-  const env: k8s.EnvVar[] = [
-    ...mergeEnvVars(path, part, environment, pod, secretVariables),
-    ...(task.exclusive
-      ? [{ name: OWN_JOB_NAME_VARIABLE, valueFrom: { fieldRef: { fieldPath: JOB_NAME_FIELD_PATH } } }]
-      : []),
-  ];
-  if (env.filter(({ name }) => name === OWN_JOB_NAME_VARIABLE).length > 1) {
+  const jobName: k8s.EnvVar[] = task.exclusive
+    ? [{ name: OWN_JOB_NAME_VARIABLE, valueFrom: { fieldRef: { fieldPath: JOB_NAME_FIELD_PATH } } }]
+    : [];
+  const merged = mergeEnvVars(path, part, environment, pod, secretVariables);
+  const env = [...merged, ...plannedVariables(variables), ...jobName];
+  const repeated = env.find(({ name }, at) => env.findIndex((other) => other.name === name) !== at);
+  if (repeated) {
     refuse({
       path,
-      what: `environment variable ${OWN_JOB_NAME_VARIABLE} of ${part}`,
-      problem: 'it must not be set, because the library sets it to the name of the Job',
-      change: `remove ${OWN_JOB_NAME_VARIABLE}`,
+      what: `environment variable ${repeated.name} of ${part}`,
+      problem:
+        repeated.name === OWN_JOB_NAME_VARIABLE
+          ? 'it must not be set, because the library sets it to the name of the Job'
+          : 'it is set twice',
+      change: `remove ${repeated.name}`,
     });
   }
+  const apiMounts = usesApiServer ? [apiAccessMount(), apiCaMount()] : [];
+  const filesMounts = task.files.length > 0 ? [{ name: 'files', mountPath: '/etc/task/files', readOnly: true }] : [];
+  const initContainer: k8s.Container | undefined = initCommand && {
+    name: 'init',
+    image: plan.scriptImage,
+    command: initCommand.map(escapeDollars),
+    env: [...envVars(environment), ...jobName],
+    resources: initContainerResources(task),
+    securityContext: containerSecurity(),
+    volumeMounts: [temporaryMount(), ...filesMounts, ...apiMounts],
+  };
   const memory = byteQuantity(task.memoryBytes);
   const disk =
     scratch?.bytes === undefined || scratch.persistent ? {} : { 'ephemeral-storage': byteQuantity(scratch.bytes) };
@@ -139,9 +157,10 @@ export function taskJobSpec(
     { name: 'run', mountPath: '/run/task' },
     temporaryMount(),
     ...(scratch ? [volumeMount(scratch)] : []),
-    ...(task.files.length > 0 ? [{ name: 'files', mountPath: '/etc/task/files', readOnly: true }] : []),
+    ...filesMounts,
+    ...singleFileMounts('files', task.files),
     ...(task.exclusive ? [{ name: 'current', mountPath: '/etc/task/current', readOnly: true }] : []),
-    ...(usesApiServer ? [apiAccessMount(), apiCaMount()] : []),
+    ...(initContainer ? [] : apiMounts),
     ...borrowed.map(borrowedMount),
     ...secrets.map(secretMount),
     ...configMaps.map(configMapMount),
@@ -175,8 +194,8 @@ export function taskJobSpec(
           {
             name: CONTAINER,
             image: task.image,
-            command: task.command.map(escapeDollars),
-            env: env.length > 0 ? env : undefined,
+            command: task.command.map(variables ? escapeExceptReferences : escapeDollars),
+            env: orNone(inReferenceOrder(env)),
             resources: {
               limits: { memory },
               requests: {
@@ -190,7 +209,11 @@ export function taskJobSpec(
           },
         ],
         enableServiceLinks: false,
-        initContainers: orNone([...borrowed.map((file) => copyFileContainer(task, file)), ...passwd.initContainers]),
+        initContainers: orNone([
+          ...borrowed.map((file) => copyFileContainer(task, file)),
+          ...passwd.initContainers,
+          ...(initContainer ? [initContainer] : []),
+        ]),
         restartPolicy: 'Never',
         securityContext: podSecurity(path, plan.site, part, task.runAsUser),
         serviceAccountName: serviceAccountName(plan, serviceAccountOwner(plan, task)),

@@ -4,7 +4,7 @@ import { sortedKeys } from '../../../core/manifests/value';
 import { lazy } from '../../../core/manifests/write/lazy';
 import { ComponentKind, ComponentPlan, FilePlan, TaskPlan, WorkloadPlan } from '../../../core/plan';
 import { changeHintAnnotation } from '../annotations/change-hints';
-import { prepareScripts } from '../init-containers/prepare-container';
+import { mountsFilesDirectly, prepareScripts } from '../init-containers/prepare-container';
 import { objectMetadata } from '../manifest';
 import { podOwnerName, partName } from '../names';
 
@@ -39,6 +39,13 @@ export function configMapData(path: string, part: string, files: FilePlan[], bas
   return sorted;
 }
 
+/** Mounts each file that has its own path from the volume with the ConfigMap. The folder keeps its other files. */
+export function singleFileMounts(volume: string, files: FilePlan[] = []): k8s.VolumeMount[] {
+  return files.flatMap(({ name, path }): k8s.VolumeMount[] =>
+    path === undefined ? [] : [{ name: volume, mountPath: path, readOnly: true, subPath: name }],
+  );
+}
+
 const filesByComponent = new WeakMap<ComponentPlan, Files>();
 
 /** Returns the files that the pods of a component start with: its own files and the scripts of the init container. */
@@ -49,7 +56,7 @@ function componentFiles(path: string, plan: WorkloadPlan, component: ComponentPl
       path,
       component.name,
       component.files ?? [],
-      component.filesPath === undefined ? prepareScripts(plan, component) : {},
+      mountsFilesDirectly(component) ? {} : prepareScripts(plan, component),
     );
     filesByComponent.set(component, data);
   }

@@ -5,11 +5,12 @@ import { PropEdits } from '../../../core/guarantees/declaration';
 import { COUNTING_RULES } from '../../../core/guarantees/edits';
 import { fix } from '../../../core/guarantees/fix';
 import { Rule } from '../../../core/guarantees/rule';
-import { EngineRequest, optionEdit, removalEdits } from '../../../workloads/cluster/cluster-declaration';
+import { optionEdit, removalEdits } from '../../../workloads/cluster/cluster-declaration';
+import { RequestWithOptions } from '../../../workloads/cluster/library-engine';
 import { DataStorage } from '../../../workloads/cluster/data-storage';
 import { PlanRequest } from '../../../workloads/cluster/engine';
 
-type KafkaEdits = PropEdits<EngineRequest<KafkaOptions>>;
+type KafkaEdits = PropEdits<RequestWithOptions<KafkaOptions>>;
 
 /** Returns the edits of Kafka's options that the errors of rules try. */
 export function kafkaPropEdits({ replicas }: PlanRequest, options: KafkaOptions): KafkaEdits[] {

@@ -6,8 +6,9 @@ import { refuse } from '../../../core/guarantees/message';
 import { Rule } from '../../../core/guarantees/rule';
 import { formatEnumConstant } from '../../../core/guarantees/words';
 import { Failure, GroupPlan, LossEffect, Takeover } from '../../../core/plan';
-import { EngineRequest, optionEdit } from '../../../workloads/cluster/cluster-declaration';
+import { optionEdit } from '../../../workloads/cluster/cluster-declaration';
 import { PlanRequest } from '../../../workloads/cluster/engine';
+import { RequestWithOptions } from '../../../workloads/cluster/library-engine';
 import { SERVER } from '../identity';
 import { FAILOVER } from '../operations';
 import { PostgresOptions } from '../postgres-options';
@@ -20,7 +21,7 @@ export function suggestOperator({ namespaceName }: PlanRequest): Fix {
 }
 
 /** Returns the edit that adds the operator, which several instances need, for the errors of rules. */
-export function operatorEdits(current: PlanRequest): PropEdits<EngineRequest<PostgresOptions>> {
+export function operatorEdits(current: PlanRequest): PropEdits<RequestWithOptions<PostgresOptions>> {
   if (current.operatorName !== undefined) return { rules: [], edits: [] };
   return {
     rules: COUNTING_RULES,
@@ -29,7 +30,7 @@ export function operatorEdits(current: PlanRequest): PropEdits<EngineRequest<Pos
 }
 
 /** Returns the edit to a second pod of the pooler, for the errors of rules. */
-export function poolerEdits({ pooler }: PostgresOptions): PropEdits<EngineRequest<PostgresOptions>> {
+export function poolerEdits({ pooler }: PostgresOptions): PropEdits<RequestWithOptions<PostgresOptions>> {
   const second = optionEdit<PostgresOptions>(fix`write pooler.replicas: 2`, () => ({
     pooler: { ...pooler, replicas: 2 },
   }));

@@ -246,7 +246,8 @@ export class ClientAccess<User extends ClientUser> {
    */
   private recordCa(grantee: Grantee, secrets: ClientSecrets): void {
     const { secretName, trustSecretName = secretName } = secrets;
-    recordGrantCa(grantee, isDeclaredCluster(this.cluster) ? { secretName, trustSecretName } : secrets);
+    if (!isDeclaredCluster(this.cluster)) recordGrantCa(grantee, secrets);
+    else if (this.protocol.serverCertificate) recordGrantCa(grantee, { secretName, trustSecretName });
   }
 
   private resolveLocation(what: string, chart: Chart, namespaceName = chartNamespace(chart)): ClientLocation {

@@ -122,7 +122,7 @@ export class ClusterUsers<User extends ClientUser> {
     }
     const credentials =
       existing.credentials ??
-      userCredentials(context, name, authentication, protocol.serverCertificate!, context.access);
+      userCredentials(context, name, authentication, protocol.serverCertificate, context.access);
     const user = create(credentials);
     this.ensureUsersTask();
     this.users.set(name, user);
@@ -304,7 +304,12 @@ interface UserNameOrigin {
 const ADD_USER_ORIGIN: UserNameOrigin = { got: 'the name ', formatDeclaration: (name) => `addUser('${name}')` };
 
 /** Checks a user's name, which becomes part of a Secret's name and of the certificate's subject. */
-function checkUserName(path: string, name: string, reserved: string[], origin: UserNameOrigin = ADD_USER_ORIGIN): void {
+export function checkUserName(
+  path: string,
+  name: string,
+  reserved: string[],
+  origin: UserNameOrigin = ADD_USER_ORIGIN,
+): void {
   const what = origin.what ?? `addUser('${name}')`;
   const got = `${origin.got}'${name}'`;
   if (!/^[a-z0-9]([a-z0-9-]*[a-z0-9])?$/.test(name) || name.length > 63) {

@@ -106,14 +106,14 @@ export function userCertificate(owner: CertificateOwner, user: string): Certific
 
 /**
  * Returns the credentials of a user.
- * @param server the short name of the certificate that the members show to clients
+ * @param server the short name of the certificate that the members show to clients, if they have TLS
  * @param access the names that an operator defines
  */
 export function userCredentials(
   owner: CertificateOwner,
   user: string,
   authentication: Authentication,
-  server: string,
+  server: string | undefined,
   access?: Access,
 ): UserCredentials {
   const { password, secretName } = authentication;
@@ -124,7 +124,7 @@ export function userCredentials(
     return {
       ...files,
       secretName: secretName ?? passwordSecretName(owner.name, user),
-      trustSecretName: tlsSecretName(owner, server),
+      trustSecretName: server && tlsSecretName(owner, server),
     };
   }
   const certificateToIssue = userCertificate(owner, user);

@@ -143,11 +143,16 @@ export interface UrlGrantOptions extends PasswordGrantOptions {
  */
 export interface AdmitPodsOptions {
   /**
-   * The common name of a client certificate for mTLS, which is issued into the Secret `<cluster>-<userName>-tls` in the
-   * cluster's namespace.
-   * @default - no certificate
+   * The name of a user for the pods. Its password or certificate is in the Secret `<cluster>-<userName>-password` or
+   * `<cluster>-<userName>-tls`, in the cluster's namespace.
+   * @default - no user
    */
   readonly userName?: string;
+  /**
+   * Whether the user may only read. The engine's setup Job enforces it.
+   * @default false
+   */
+  readonly readOnly?: boolean;
 }
 
 /**
@@ -155,10 +160,15 @@ export interface AdmitPodsOptions {
  */
 export interface AdmitClientOptions extends GrantOptions {
   /**
-   * The common name of the client certificate. Workloads with the same name share the certificate.
+   * The name of the user. Workloads with the same name share its password or certificate.
    * @default - the ID of the workload
    */
   readonly userName?: string;
+  /**
+   * Whether the user may only read. The engine's setup Job enforces it.
+   * @default false
+   */
+  readonly readOnly?: boolean;
   /**
    * A text in front of the names of the variables, for a workload that is a client of several clusters: `ORDERS_`.
    * @default - none

@@ -10,17 +10,11 @@ interface Situation extends PrintedError {
 /** A wording, and the changes for it. A list has the choices that the wording leaves; each must help. */
 type Reading = [wording: RegExp, carryOut: (words: string[], situation: Situation) => Changes | Changes[]];
 
-const isOwnEngine = ({ program }: Situation) => program.work.engine !== undefined;
 /** Returns the path of a prop of the system, which processors and batch jobs have in their application. */
 const systemProp = ({ program }: Situation, name: string) =>
   `work.${program.work.application ? 'application.' : ''}${name}`;
-const group = (fields: object) =>
-  Object.fromEntries(Object.entries(fields).map(([key, value]) => [`work.engine.group.${key}`, value]));
 const seconds = (count: string | number) => `=Duration.seconds(${count})`;
 const IDEMPOTENT_LEDGER = ["=Sink.idempotent(Sink.external('ledger'))"];
-const DURABLE_VOLUME = {
-  'work.engine.member.volumes': [{ name: 'data', path: '/data', bytes: 2 ** 30, persistent: true }],
-};
 const TLS = (server: string) => ({ [`${server}.plaintext`]: undefined, [`${server}.ca`]: '=ServerCa.publicRoots()' });
 
 function wrapSink({ program }: Situation, wrapper: string): Changes {
@@ -151,16 +145,12 @@ const PROPS: Reading[] = [
   ],
   [
     /^reduce the heap to (\d+) MiB$/,
-    ([size], situation) =>
-      isOwnEngine(situation)
-        ? { 'work.engine.member.resources.heapBytes': Number(size) * 2 ** 20 }
-        : { [systemProp(situation, 'heap')]: `=Size.mebibytes(${size})` },
+    ([size], situation) => ({ [systemProp(situation, 'heap')]: `=Size.mebibytes(${size})` }),
   ],
   [
     /^raise the memory to (\d+) MiB$/,
     ([size], situation) => {
       if (situation.isOfPatch) return { 'patch.value.limits.memory': `${size}Mi` };
-      if (isOwnEngine(situation)) return { 'work.engine.member.resources.memoryBytes': Number(size) * 2 ** 20 };
       return { [systemProp(situation, 'resources.memory.limit')]: `=Size.mebibytes(${size})` };
     },
   ],
@@ -256,87 +246,34 @@ const PATCHES: Reading[] = [
     (_, { program }) => ({ 'patch.path': `${program.patch!.path}/nodeAffinity` }),
   ],
   [
-    /^set maxUnavailable: (\d+)$/,
-    ([pods], { isOfPatch }) => ({ [isOfPatch ? 'patch.value' : 'work.engine.pdbs.0.maxUnavailable']: Number(pods) }),
-  ],
-  [
-    /^set the grace period to (\d+) s$/,
-    ([grace], situation) =>
-      situation.isOfPatch
-        ? { 'patch.value': Number(grace) }
-        : {
-            'work.engine.member.termination': {
-              preStopSeconds: 0,
-              stopSeconds: 30,
-              ...situation.program.work.engine.member?.termination,
-              gracePeriodSeconds: Number(grace),
-            },
-          },
+    /^set (?:maxUnavailable: (\d+)|the grace period to (\d+) s)$/,
+    ([pods, grace]) => ({ 'patch.value': Number(pods ?? grace) }),
   ],
 ];
 
-const PLANS: Reading[] = [
-  [/^run (\d+) member pods$/, ([pods]) => ({ 'work.engine.member.replicas': Number(pods) })],
+const ENGINES: Reading[] = [
+  [/^give the engine's member pods (\w+): (\S+)$/, ([name, code]) => ({ [`work.engine.member.${name}`]: `=${code}` })],
   [
-    /^use (\d+) voters$/,
-    ([count]) => {
-      const majority = Math.floor(Number(count) / 2) + 1;
-      return group({ copies: Number(count), servesWith: majority, acknowledgedBy: majority });
-    },
-  ],
-  [/^keep (\d+) cop(?:y|ies)$/, ([copies]) => group({ copies: Number(copies) })],
-  [/^make writes wait for (\d+) cop(?:y|ies)$/, ([copies]) => group({ acknowledgedBy: Number(copies) })],
-  [
-    /^(?:configure them to serve with|require the majority, servesWith:) (\d+)$/,
-    ([copies]) => group({ servesWith: Number(copies) }),
-  ],
-  [/^configure the system to spread the copies over zones$/, () => group({ spreadOver: '=Domain.ZONE' })],
-  [/^use an agent or an operator that promotes another member$/, () => group({ takeover: '=Takeover.AGENT' })],
-  [/^disable unclean leader election$/, () => group({ electsStale: false })],
-  [
-    /^save checkpoints outside of the pods every (\d+) s/,
-    ([every]) => group({ progress: { keptOutside: true, everySeconds: Number(every) } }),
+    /^make the engine's member pods replicate as in (Replication\.\w+\(\d, \d\))$/,
+    ([code]) => ({ 'work.engine.member.replication': `=${code}` }),
   ],
   [
-    /^start them with a queue or a gang scheduler, and name it in startedTogetherBy$/,
-    () => group({ gangScheduler: 'kueue' }),
+    /^give the container of the engine's member pods a readiness probe$/,
+    () => ({ 'work.engine.container': undefined }),
   ],
-  [
-    /^place member with \{ domain: Domain\.(\w+), maxPods: (\d+), required: true \}$/,
-    ([domain, pods]) => ({
-      [`work.engine.placement.${domain.toLowerCase()}`]: { maxPods: Number(pods), required: true },
-    }),
-  ],
-  [/^add a component for quorum$/, () => ({ 'work.engine.separatesVoters': true })],
-  [
-    /^merge member and spare into one component$/,
-    () => ({ 'work.engine.hasSpare': undefined, 'work.engine.pdbs': undefined }),
-  ],
-  [/^add a PDB for member with maxUnavailable: 1$/, () => ({ 'work.engine.pdbs': undefined })],
-  [
-    /^count member and spare in one PDB with maxUnavailable: (\d+)$/,
-    ([pods]) => ({ 'work.engine.pdbs': [{ components: ['member', 'spare'], maxUnavailable: Number(pods) }] }),
-  ],
-  [
-    /^add (?:one|both) \((readinessProbe|termination) in the plan of member\)$/,
-    ([field]) => ({ [`work.engine.member.${field}`]: undefined }),
-  ],
-  [/^set (UpdateStrategy\.\w+)$/, ([order]) => ({ 'work.engine.member.update.order': `=${order}` })],
-  [/^remove interruptible from member$/, () => ({ 'work.engine.member.interruptible': undefined })],
-  [
-    /^use ComponentKind\.MEMBER and a durable volume for member$/,
-    () => ({ 'work.engine.member.kind': '=ComponentKind.STATEFUL_SET', ...DURABLE_VOLUME }),
-  ],
-  [/^(?:add a durable volume to member|retain the volume 'data')$/, () => DURABLE_VOLUME],
-  [/^enable TLS$/, () => ({ 'work.engine.endpoint.encrypted': true })],
-  [
-    /^require a certificate or a password$/,
-    () => ['CERTIFICATE', 'PASSWORD'].map((kind) => ({ 'work.engine.endpoint.credentials': `=Credentials.${kind}` })),
-  ],
-  [/^require a user name$/, () => ({ 'work.engine.endpoint.passwordOnly': undefined })],
+  [/^[\w ]+ in the engine, and write (\w+): (\S+)$/, ([name, code]) => ({ [`work.engine.spec.${name}`]: `=${code}` })],
 ];
 
-const READINGS = [...GUARANTEES, ...PLATFORM, ...PROPS, ...PROCESSORS, ...SHARED_VOLUMES, ...TRAININGS, ...PATCHES];
+const READINGS = [
+  ...GUARANTEES,
+  ...PLATFORM,
+  ...PROPS,
+  ...PROCESSORS,
+  ...SHARED_VOLUMES,
+  ...TRAININGS,
+  ...PATCHES,
+  ...ENGINES,
+];
 
 const PLACEHOLDERS: Record<string, string> = {
   '<https://host:port>': 'https://s3.example.com',
@@ -356,13 +293,12 @@ function moveChanges(changes: Changes, id: string): Changes {
 
 /**
  * Returns the programs that readers write for an alternative.
- * @throws for a wording without a reading, and for one about the plan if the user can't change the plan
+ * @throws for a wording without a reading
  */
 export function carryOut(program: Program, error: PrintedError, alternative: string): Program[] {
   const other = program.others?.[error.id];
   const situation = { ...error, program: { ...program, work: other ?? program.work } };
-  const readings = isOwnEngine(situation) && !error.isOfPatch ? [...READINGS, ...PLANS] : READINGS;
-  for (const [wording, changesFor] of readings) {
+  for (const [wording, changesFor] of READINGS) {
     const words = wording.exec(alternative)?.slice(1);
     if (words) {
       return [changesFor(words, situation)]

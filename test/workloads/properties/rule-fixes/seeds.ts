@@ -208,78 +208,18 @@ const CLUSTERS = [
 
 // ---- a user's own engine
 
-const COPIES = { votes: false, copies: 3, servesWith: 2, acknowledgedBy: 2 };
-const WORK = {
-  votes: false,
-  holdsState: false,
-  acknowledgedBy: null,
-  takeover: '=Takeover.NOT_NEEDED',
-  lossOfOne: '=LossEffect.START_OVER',
-  servesWith: 1,
-};
-const STATELESS = { kind: '=ComponentKind.DEPLOYMENT', volumes: [] };
-const PAUSES = { 'work.guarantees.servesDuringMaintenance': false };
 const engine = (...overrides: object[]) =>
   each('work.engine', ...overrides.map((one) => ({ $: 'new OwnEngine', ...one })));
-const pdb = (maxUnavailable: number, component = 'member') => ({ components: [component], maxUnavailable });
+const replication = (...codes: string[]) => codes.map((code) => ({ member: { replication: `=Replication.${code}` } }));
 const ENGINE_MISTAKES: Changes[] = [
   ...engine(
     ...[1, 2, 4].map((replicas) => ({ member: { replicas } })),
-    { member: { readinessProbe: null } },
-    { member: { termination: null } },
-    { member: { termination: { preStopSeconds: 30, stopSeconds: 30, gracePeriodSeconds: 40 } } },
-    { member: { termination: { preStopSeconds: 30, stopSeconds: 30, gracePeriodSeconds: 4000 } } },
-    { member: { ...STATELESS, update: { strategy: '=UpdateStrategy.RECREATE' } }, group: { holdsState: false } },
-    { member: { volumes: [] } },
-    { member: { volumes: [{ name: 'data', path: '/data', bytes: 2 ** 30, persistent: true, retain: false }] } },
-    { member: STATELESS },
-    { member: { resources: { memoryBytes: 2 ** 30, heapBytes: 2 ** 30 } } },
-    { member: { interruptible: true } },
-    { placement: { host: null } },
-    { member: { replicas: 3 }, group: { servesWith: 3 } },
-    { group: { takeover: '=Takeover.SAME_POD' } },
-    { group: { electsStale: true } },
-    { group: { ...COPIES, copies: 2 } },
-    { group: { ...COPIES, copies: 4 } },
-    { group: { ...COPIES, copies: 2, acknowledgedBy: null } },
-    { group: { ...COPIES, acknowledgedBy: 1 } },
-    { group: { ...COPIES, acknowledgedBy: 4 } },
-    { group: { copies: 2, servesWith: 2 } },
-    { secondGroup: { ...COPIES, name: 'data' } },
-    { hasSpare: true },
-    { member: { replicas: 3 }, hasSpare: true, pdbs: [pdb(1), pdb(1, 'spare')] },
-    ...[[], [pdb(2)]].map((pdbs) => ({ pdbs })),
-    { endpoint: { encrypted: false } },
-    { endpoint: { credentials: '=Credentials.NONE' } },
-    { endpoint: { passwordOnly: true } },
-    { group: WORK },
+    ...replication('none()', 'fixedPrimary(2)', 'copies(2, 2)', 'copies(3, 1)', 'copies(4, 2)', 'copies(3, 4)'),
+    { container: { readiness: null } },
+    { spec: { credentials: '=Credentials.NONE', tlsPath: null } },
   ),
-  ...given(
-    ZONE,
-    engine(
-      { placement: { zone: null } },
-      { placement: { zone: { maxPods: 2, required: true } } },
-      { member: { replicas: 5 }, placement: { zone: { maxPods: 1, required: true } } },
-      { member: { replicas: 4 }, group: { ...COPIES, spreadOver: '=Domain.ZONE' } },
-      { member: { replicas: 6 }, group: COPIES },
-    ),
-  ),
-  ...given({ ...ZONE, 'platform.zones': [] }, engine({ placement: { zone: null } })),
-  ...given(
-    { ...ZONE, 'platform.zones': ['a', 'b'] },
-    engine({ member: { replicas: 3 }, placement: { zone: { maxPods: 2, required: true } } }),
-  ),
-  ...given(
-    PAUSES,
-    engine(
-      { group: { ...WORK, servesWith: 3 } },
-      { group: { ...WORK, progress: { keptOutside: false, everySeconds: 60 } } },
-    ),
-  ),
-  ...given(
-    { ...PAUSES, [RPO]: '=Duration.seconds(10)' },
-    engine({ group: { ...WORK, progress: { keptOutside: true, everySeconds: 60 } } }),
-  ),
+  ...given({ 'work.replicas': 1 }, engine(...replication('none()', 'stateless()'))),
+  ...given({ ...ZONE, 'work.replicas': 6 }, engine(...replication('copies(3, 2)'))),
 ];
 const OWN_ENGINE = subjects(
   "a user's engine",

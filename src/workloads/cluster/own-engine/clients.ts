@@ -1,0 +1,181 @@
+import { IConstruct } from 'constructs';
+import { EngineClient } from './engine-request';
+import { Description } from './own-engine';
+import { passwordFile } from './setup-job';
+import { refuse } from '../../../core/guarantees/message';
+import { Credentials } from '../../../core/plan';
+import { dnsName } from '../../../core/platform/network';
+import { resolveGrantees } from '../../grantees/grantees';
+import { ClientTarget } from '../clients/client-access';
+import {
+  ClientVariables,
+  recordGrantedVariables,
+  resolveGrantVariables,
+  setGrantVariables,
+} from '../clients/client-variables';
+import { ClusterUsers } from '../clients/cluster-users';
+import { PUBLIC_CERTIFICATE, STANDARD_KEYS } from '../clients/credentials';
+import { AdmitClientOptions, AdmitPodsOptions } from '../clients/grant-options';
+import { ClientProtocol, ClientUser } from '../clients/protocol';
+import { encryptedHosts, TLS_FLAG } from '../clients/tls-requirement';
+
+type ManageUsers = (protocol: ClientProtocol<ClientUser>) => ClusterUsers<ClientUser>;
+
+/**
+ * The clients of an engine that a user has written. They get network access, the address, and a password or a
+ * certificate. The engine's setup Job creates their users inside the system.
+ */
+export class OwnEngineClients {
+  private readonly users: ClusterUsers<ClientUser>;
+  private readonly address: { readonly host: string; readonly port: string };
+  private readonly hasTls: boolean;
+  private readonly hasPasswords: boolean;
+  private readonly usersByName = new Map<string, ClientUser>();
+  private readonly readOnlyByUser = new Map<ClientUser, boolean>();
+
+  constructor(
+    private readonly cluster: ClientTarget,
+    private readonly engine: Description,
+    manageUsers: ManageUsers,
+  ) {
+    const { plan, spec, passwords } = engine;
+    const { ports } = plan.components.find(({ name }) => name === plan.endpoints[0].component)!;
+    const [port, ...morePorts] = plan.endpoints.map(
+      (one) => ports.find(({ name }) => name === one.port)!.containerPort,
+    );
+    this.address = { host: dnsName(plan.site, `${plan.name}.${plan.namespaceName}.svc`), port: String(port) };
+    this.hasTls = spec.tlsPath !== undefined;
+    this.hasPasswords = spec.credentials === Credentials.PASSWORD;
+    this.users = manageUsers({
+      tls: { hosts: encryptedHosts(plan), switches: [TLS_FLAG] },
+      serverCertificate: plan.certificates[0]?.name,
+      reservedUsers: [...plan.certificates.map(({ name }) => name), 'ca', PUBLIC_CERTIFICATE, ...passwords],
+      morePorts,
+      logsInByCertificate: spec.credentials === Credentials.CERTIFICATE,
+      addUser: (name) => this.findOrAddUser(name),
+      port: () => port,
+      clientFiles: () => this.address,
+      rights: () => [],
+      privileges: (user) => [{ actions: [this.readOnlyByUser.get(user) ? 'read' : 'connect'] }],
+      unlimited: () => 'own-engine',
+    });
+  }
+
+  /** The users, sorted by name, because another order of declarations must not change the setup Job. */
+  public get all(): EngineClient[] {
+    return [...this.readOnlyByUser]
+      .map(([{ userName }, readOnly]) => ({
+        userName,
+        readOnly,
+        passwordFile: this.hasPasswords ? passwordFile(userName) : undefined,
+      }))
+      .sort((a, b) => (a.userName < b.userName ? -1 : 1));
+  }
+
+  public admitClient(workload: IConstruct, allOptions: AdmitClientOptions): void {
+    const { userName, readOnly, ...options } = allOptions;
+    this.checkOptions(allOptions);
+    if (!this.hasTls && !this.hasPasswords) {
+      this.admitWithoutUser(workload, options);
+      return;
+    }
+    const user = this.users.grant(workload, {
+      ...options,
+      user: userName === undefined ? undefined : this.findOrAddUser(userName),
+      connection: (one, caFile) => ({ variables: this.variables(this.loginVariables(one, caFile)), values: {} }),
+    });
+    this.setReadOnly(user, readOnly);
+  }
+
+  public admitPods(pods: IConstruct, options: AdmitPodsOptions): void {
+    const { userName, readOnly } = options;
+    this.checkOptions(options);
+    if (userName === undefined && readOnly) {
+      const problem = 'the pods get no user that it could limit';
+      refuse({ path: this.cluster.node.path, what: 'readOnly', problem, change: "write userName: 'reports'" });
+    }
+    const user = userName === undefined ? undefined : this.findOrAddUser(userName);
+    this.users.clients.admit(pods, user);
+    if (user) this.setReadOnly(user, readOnly);
+  }
+
+  /** Gives a workload network access and the variables with the address. There is nothing to mount. */
+  private admitWithoutUser(workload: IConstruct, options: AdmitClientOptions): void {
+    const { cluster } = this;
+    const { clients } = this.users;
+    const call = { path: cluster.node.path, what: 'admitClient(workload)' };
+    const variables = resolveGrantVariables(call, this.variables({}), { secretName: '' }, options.variablePrefix);
+    const suggestPrefix = (prefix: string) => `write { variablePrefix: '${prefix}' }`;
+    const grantees = resolveGrantees(call, workload, options.workloads);
+    for (const [grantee, containers] of clients.mounts.containersForGrant(grantees, options)) {
+      const { namespaceName } = clients.locateWorkload(grantee);
+      clients.admitClient({
+        peer: grantee.peer(),
+        namespaceName,
+        name: grantee.userName.toLowerCase(),
+        inForeignNamespace: grantee.inForeignNamespace,
+      });
+      clients.recordWorkload(grantee, undefined);
+      for (const container of containers) {
+        setGrantVariables({ ...call, cluster, suggestPrefix }, container, variables);
+        recordGrantedVariables(workload, container, variables, options.variablePrefix);
+      }
+    }
+  }
+
+  /** Refuses the options that have no effect with this engine. */
+  private checkOptions({ caBundle, userName, readOnly }: AdmitClientOptions): void {
+    const reject = (what: string, problem: string) =>
+      refuse({ path: this.cluster.node.path, what, problem, change: 'remove it' });
+    if (caBundle !== undefined && !this.hasTls) reject('caBundle', 'the engine has no TLS');
+    if (userName !== undefined && !this.hasTls && !this.hasPasswords) {
+      reject('userName', 'the engine has no certificates and no passwords, so clients get no user');
+    }
+    if (readOnly && this.engine.spec.credentials === Credentials.NONE) {
+      reject('readOnly', "the engine's clients don't log in, so all of them can write");
+    }
+  }
+
+  private setReadOnly(user: ClientUser, readOnly = false): void {
+    if ((this.readOnlyByUser.get(user) ?? readOnly) !== readOnly) {
+      refuse({
+        path: this.cluster.node.path,
+        what: 'readOnly',
+        problem: `only some clients of the user '${user.userName}' have it, but they share its permissions`,
+        change: 'write it in all of them, or give this one another userName',
+      });
+    }
+    this.readOnlyByUser.set(user, readOnly);
+  }
+
+  private loginVariables({ userName }: ClientUser, caFile: string): ClientVariables {
+    if (this.hasPasswords) {
+      return {
+        USERNAME: userName,
+        PASSWORD: { secretKey: STANDARD_KEYS.password },
+        ...(this.hasTls && { CA_FILE: caFile }),
+      };
+    }
+    const folder = `${this.users.clients.mountPath}/user`;
+    return { CA_FILE: `${folder}/ca.crt`, CERT_FILE: `${folder}/tls.crt`, KEY_FILE: `${folder}/tls.key` };
+  }
+
+  /** Returns the variables of a client. The library's begin with the name of the system: `ETCD_HOST`. */
+  private variables(login: ClientVariables): ClientVariables {
+    const { system, clientEnv } = this.engine.spec;
+    const prefix = system.toUpperCase().replace(/\W/g, '_');
+    const values = Object.entries({ HOST: this.address.host, PORT: this.address.port, ...login });
+    return { ...Object.fromEntries(values.map(([name, value]) => [`${prefix}_${name}`, value])), ...clientEnv };
+  }
+
+  private findOrAddUser(userName: string): ClientUser {
+    const user =
+      this.usersByName.get(userName) ??
+      this.users.add(userName, {
+        authentication: { password: this.hasPasswords },
+        create: (_credentials) => ({ userName, _credentials }),
+      });
+    this.usersByName.set(userName, user);
+    return user;
+  }
+}

@@ -1,0 +1,3 @@
+export * from './engine-request';
+export * from './engine-spec';
+export * from './replication';
