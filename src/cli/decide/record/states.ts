@@ -4,7 +4,7 @@ import { RecordContents, newRecord } from './layout';
 import { refuseRecord, withRegionContents } from './regions';
 import { describeResultChanges, hasOutcomeChanged, RecordedResult } from './result';
 import { StoredRecord } from './store';
-import { encodeTextFile, Encoding, writeAllOrNone } from './text-file';
+import { encodeTextFile, writeAllOrNone } from './text-file';
 import { describeDecision } from '../decision';
 import { DecisionReport } from '../report';
 import { decisionTitle } from '../text';
@@ -78,7 +78,7 @@ export function writeRecords(reports: readonly DecisionReport[], today: string):
       );
     }
     const text = record ? updatedRecordText(record, contents) : newRecord(decisionTitle(report), contents);
-    if (text !== record?.text) files.set(file, encodeTextFile({ text, encoding: record?.encoding ?? 'utf8' }));
+    if (text !== record?.text) files.set(file, encodeTextFile({ text, encoding: record?.encoding ?? 'utf-8' }));
     return {
       file,
       state: stateAfterWrite(record, text),
@@ -139,8 +139,8 @@ function updatedRecordText({ file, text, encoding, regions }: StoredRecord, cont
 }
 
 /** Replaces non-ASCII characters with character references if the file has an unknown code page. */
-function escapeForEncoding(content: string, encoding: Encoding): string {
-  return encoding === 'bytes'
+function escapeForEncoding(content: string, encoding: StoredRecord['encoding']): string {
+  return encoding === 'latin1'
     ? content.replace(/\P{ASCII}/gu, (character) => `&#${character.codePointAt(0)};`)
     : content;
 }

@@ -11,16 +11,14 @@ import {
   writeFileSync,
 } from 'fs';
 import { dirname } from 'path';
-import { decodeLikeKubectl } from '../../../core/manifests/read/encoding';
+import { decodeLikeKubectl, Encoding } from '../../../core/manifests/read/encoding';
 import { throwUsageError } from '../../../core/manifests/read/usage-error';
-
-/** `bytes` is any code page with one byte for each character, such as Windows-1252. Its text is kept byte for byte. */
-export type Encoding = 'utf8' | 'utf16le' | 'utf16be' | 'bytes';
 
 /** A text with the encoding that its editor chose. */
 export interface TextFile {
   readonly text: string;
-  readonly encoding: Encoding;
+  /** `latin1` is any code page with one byte for each character, such as Windows-1252. Its bytes are kept. */
+  readonly encoding: Encoding | 'latin1';
 }
 
 export function readBytes(file: string): Buffer {
@@ -39,21 +37,17 @@ export function readBytes(file: string): Buffer {
 
 /** Decodes a file so that `encodeTextFile` returns the same bytes. */
 export function decodeTextFile(file: string, bytes: Buffer): TextFile {
-  const { text, refused, replaced } = decodeLikeKubectl(bytes);
-  if (refused !== undefined) {
-    throwUsageError(file, 'encoding', refused, 'UTF-8, or UTF-16 with a byte order mark', 'save the file as UTF-8');
-  }
-  const byteOrderMark = bytes.toString('hex', 0, 2);
-  if (byteOrderMark === 'fffe' || byteOrderMark === 'feff') {
-    return { text, encoding: byteOrderMark === 'fffe' ? 'utf16le' : 'utf16be' };
-  }
-  return replaced ? { text: bytes.toString('latin1'), encoding: 'bytes' } : { text, encoding: 'utf8' };
+  const { text, encoding, refused, replaced } = decodeLikeKubectl(bytes);
+  if (replaced) return { text: bytes.toString('latin1'), encoding: 'latin1' };
+  if (encodeTextFile({ text, encoding }).equals(bytes)) return { text, encoding };
+  const got = refused ?? 'UTF-16 with half a character';
+  return throwUsageError(file, 'encoding', got, 'UTF-8, or UTF-16 with a byte order mark', 'save the file as UTF-8');
 }
 
 export function encodeTextFile({ text, encoding }: TextFile): Buffer {
-  if (encoding === 'utf8' || encoding === 'bytes') return Buffer.from(text, encoding === 'utf8' ? 'utf8' : 'latin1');
+  if (encoding === 'utf-8' || encoding === 'latin1') return Buffer.from(text, encoding);
   const bytes = Buffer.from(`\ufeff${text}`, 'utf16le');
-  return encoding === 'utf16le' ? bytes : bytes.swap16();
+  return encoding === 'utf-16le' ? bytes : bytes.swap16();
 }
 
 /** Writes all files or none: each is written beside its target first, so that a full disk destroys no record. */

@@ -1,8 +1,11 @@
 import { isUtf8 } from 'buffer';
 
+export type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be';
+
 /** The text of a file, or the reason why kubectl refuses its encoding. */
 interface DecodedFile {
   readonly text: string;
+  readonly encoding: Encoding;
   /** Whether bytes were replaced by U+FFFD because they are not UTF-8. kubectl replaces them too. */
   readonly replaced: boolean;
   /** The name of an encoding that kubectl does not read. */
@@ -28,10 +31,7 @@ export function findEncryptionTool(bytes: Buffer): string | undefined {
   return tool ?? (bytes.includes('ENC[') && KIND_ENCRYPTED_BY_SOPS.test(bytes.toString()) ? 'SOPS' : undefined);
 }
 
-const UTF16_LE = [0xff, 0xfe];
-const UTF16_BE = [0xfe, 0xff];
-const UTF32_LE = [...UTF16_LE, 0, 0];
-const UTF32_BE = [0, 0, ...UTF16_BE];
+const ENCODINGS_BY_MARK: Readonly<Record<string, Encoding>> = { fffe: 'utf-16le', feff: 'utf-16be' };
 
 /**
  * Decodes bytes as kubectl does: UTF-8, or UTF-16 that begins with a byte order mark, which PowerShell writes. A text
@@ -39,14 +39,12 @@ const UTF32_BE = [0, 0, ...UTF16_BE];
  * https://github.com/kubernetes/cli-runtime/blob/master/pkg/resource/visitor.go (FileVisitor)
  */
 export function decodeLikeKubectl(bytes: Buffer): DecodedFile {
-  const startsWith = (...mark: number[]) => mark.every((byte, i) => bytes[i] === byte);
-  const unsupported = (refused: string) => ({ text: '', replaced: false, refused });
-  if (startsWith(...UTF32_LE) || startsWith(...UTF32_BE)) return unsupported('UTF-32');
-  if (startsWith(...UTF16_LE)) return { text: bytes.toString('utf16le', 2), replaced: false };
-  if (startsWith(...UTF16_BE)) {
-    const even = Buffer.from(bytes.subarray(2, bytes.length - (bytes.length % 2)));
-    return { text: even.swap16().toString('utf16le'), replaced: false };
-  }
-  if (bytes.length > 1 && (bytes[0] === 0) !== (bytes[1] === 0)) return unsupported('UTF-16 without a byte order mark');
-  return { text: bytes.toString('utf8'), replaced: !isUtf8(bytes) };
+  const start = bytes.toString('hex', 0, 4);
+  const encoding = ENCODINGS_BY_MARK[start.slice(0, 4)] ?? 'utf-8';
+  const refuse = (refused: string) => ({ text: '', encoding, replaced: false, refused });
+  if (start === 'fffe0000' || start === '0000feff') return refuse('UTF-32');
+  if (bytes.length > 1 && (bytes[0] === 0) !== (bytes[1] === 0)) return refuse('UTF-16 without a byte order mark');
+  // the mark of UTF-8 stays in the text, because that encoding may have none
+  const text = new TextDecoder(encoding, { ignoreBOM: encoding === 'utf-8' }).decode(bytes);
+  return { text, encoding, replaced: encoding === 'utf-8' && !isUtf8(bytes) };
 }

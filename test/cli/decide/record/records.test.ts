@@ -221,6 +221,7 @@ describe("a record that can't be read", () => {
       'not the YAML that was written',
     ],
     ['an emptied result', (text) => text.replace(/```yaml[^]*```/, ''), 'not the YAML that was written'],
+    ['half a character in UTF-16', (text) => Buffer.from(`\ufeff${text}\ud83d`, 'utf16le'), 'Save the file as UTF-8'],
     ['UTF-16 without a byte order mark', (text) => Buffer.from(text, 'utf16le'), 'Save the file as UTF-8'],
   ])('%s is an error in each mode, and no file changes', (_, damage, error) => {
     recorded();

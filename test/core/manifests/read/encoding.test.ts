@@ -8,7 +8,7 @@ test.each([
   ['little-endian UTF-16, which PowerShell writes,', Buffer.from(`\ufeff${TEXT}`, 'utf16le')],
   ['big-endian UTF-16', bigEndian(`\ufeff${TEXT}`)],
 ])('%s is read', (_, bytes) => {
-  expect(decodeLikeKubectl(bytes)).toEqual({ text: TEXT, replaced: false });
+  expect(decodeLikeKubectl(bytes)).toMatchObject({ text: TEXT, replaced: false });
 });
 
 test.each([
@@ -20,5 +20,5 @@ test.each([
 });
 
 test('bytes that are not UTF-8 are replaced, as in kubectl', () => {
-  expect(decodeLikeKubectl(Buffer.from(TEXT, 'latin1'))).toEqual({ text: 'name: caf\ufffd\n', replaced: true });
+  expect(decodeLikeKubectl(Buffer.from(TEXT, 'latin1'))).toMatchObject({ text: 'name: caf\ufffd\n', replaced: true });
 });
