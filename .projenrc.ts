@@ -41,7 +41,7 @@ const project = new cdk8s.ConstructLibraryCdk8s({
     'playwright-core@^1', // drives the Chromium of the machine, and downloads no browser
     'tsx@^4',
   ],
-  bundledDeps: ['ignore@^7', 'picomatch@^4', 'semver@^7', 'yaml@^2'], // jsii bundles dependencies that are not jsii libraries
+  bundledDeps: ['ignore@^7', 'js-yaml@^4', 'picomatch@^4', 'semver@^7', 'yaml@^2'], // jsii bundles dependencies that are not jsii libraries
 
   // Inline source maps would be most of the compiled files' size, and Node.js would read them at each start with tsx.
   tsconfig: { compilerOptions: { inlineSourceMap: false, inlineSources: false } },

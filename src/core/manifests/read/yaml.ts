@@ -1,4 +1,4 @@
-import { tryParseBlockYaml } from './block-yaml';
+import { tryParseCommonYaml } from './common-yaml';
 import { parseJsonObjectAt } from './json-stream';
 import { isTooDeep, MAX_NESTING_DEPTH, TOO_DEEP_MESSAGE } from './nesting';
 import { indentFlowValues } from './yaml-indentation';
@@ -117,8 +117,8 @@ function parseDocument(
   if (error) return invalidDocument(error.line, error.text);
   const text = whole.startsWith(BYTE_ORDER_MARK) ? whole.slice(1) : whole;
   const line = firstLine + countLineBreaks(text, 0, BEFORE_CONTENT.exec(text)![0].length);
-  const fastResult = tryParseBlockYaml(text);
-  if (fastResult) return { line, value: fastResult.value, remarks: [] };
+  const common = tryParseCommonYaml(text);
+  if (common) return { line, value: common.value, remarks: [] };
   const lineAt = (offset: number) => firstLine + countLineBreaks(text, 0, offset);
   if (hasTooManyOpenBrackets(text)) return invalidDocument(line, TOO_DEEP_MESSAGE);
   const forbidden = text.search(FORBIDDEN_CHARACTER);

@@ -3,7 +3,7 @@ import { join } from 'path';
 import * as fc from 'fast-check';
 import { stringify } from 'yaml';
 import { stringifyJson } from '../../../../src/core/manifests/json-text';
-import { tryParseBlockYaml } from '../../../../src/core/manifests/read/block-yaml';
+import { tryParseCommonYaml } from '../../../../src/core/manifests/read/common-yaml';
 import { readYaml } from '../../../../src/core/manifests/read/yaml';
 import { parseWithFullParser } from '../../../../src/core/manifests/read/yaml-nodes';
 
@@ -28,28 +28,41 @@ describe('the fast parser', () => {
       "a: {b: c:1, d: [e, \"f, g\", 'it''s'], h: {}}\ni: [1, -2, -x y]\n",
       { a: { b: 'c:1', d: ['e', 'f, g', "it's"], h: {} }, i: [1, -2, '-x y'] },
     ],
+    [
+      'folded blocks, escapes and pairs in lists',
+      'a: >\n  b\n  c\nd: "\\x41"\ne: [f: g]\n',
+      { a: 'b c\n', d: 'A', e: [{ f: 'g' }] },
+    ],
+    ['the key __proto__', '__proto__: 1\n', JSON.parse('{"__proto__": 1}')],
   ])('reads %s', (_, text, value) => {
-    expect(tryParseBlockYaml(text)).toEqual({ value });
+    expect(tryParseCommonYaml(text)).toEqual({ value });
     expect(parseWithFullParser(text).value).toEqual(value);
   });
 
   test.each([
     'a: &x 1',
-    'a: >\n  b',
     'a: 1\na: 2',
     'a: b: c',
     'a:\n\t- b',
-    '__proto__: 1',
     '~: 1',
-    'a: "\\x41"',
     'a: 1\n  b: 2',
     'a: {b}',
-    'a: [b: c]',
+    'a: {{ .Values.a }}',
+    '[a]: b',
+    '1.0: a',
+    '<<: {a: 1}',
+    '? a\n: b',
+    'a: !!str 1',
+    'a: .inf',
+    'a: [:b]',
+    'a: "b"#c',
+    '- -\n- a',
+    'a: |+\n  \t\n',
     'a: @b',
     '- a\nb: c',
     'a: {b: 1',
   ])('leaves %j to the full parser', (text) => {
-    expect(tryParseBlockYaml(`${text}\n`)).toBeUndefined();
+    expect(tryParseCommonYaml(`${text}\n`)).toBeUndefined();
   });
 
   test('reads the same values as the full parser', () => {
@@ -98,7 +111,7 @@ describe('the fast parser', () => {
     fc.assert(
       fc.property(trees, fc.constantFrom(0, 40), fc.boolean(), (value, lineWidth, indentSeq) => {
         const text = stringify(value, { version: '1.1', lineWidth, indentSeq, aliasDuplicateObjects: false });
-        const read = tryParseBlockYaml(text);
+        const read = tryParseCommonYaml(text);
         if (!read) return;
         quick++;
         expect([text, read.value]).toEqual([text, parseWithFullParser(text).value]);
@@ -129,7 +142,7 @@ describe('the fast parser', () => {
         (source, place, cut, put) => {
           const at = place % source.length;
           const text = source.slice(0, at) + put + source.slice(at + cut);
-          const read = tryParseBlockYaml(text);
+          const read = tryParseCommonYaml(text);
           if (read) expect([text, read.value]).toEqual([text, parseWithFullParser(text).value]);
         },
       ),
