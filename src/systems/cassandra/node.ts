@@ -14,7 +14,8 @@ import {
   SINGLE_RACK,
   TLS_PATH,
 } from './identity';
-import { describeRemovalSteps, Ring, ringPlacement } from './ring';
+import { describeRemovalSteps } from './operations';
+import { Ring, ringPlacement } from './ring';
 import { script } from './scripts';
 import { configurationFile, TOKENS_PER_MEMBER, refuseSecret } from './settings';
 import { refuse } from '../../core/guarantees/message';

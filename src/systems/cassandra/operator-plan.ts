@@ -3,7 +3,7 @@
 import { CassandraOptions } from './cassandra-options';
 import { ADMIN_PATH, BACKUP_AGE, CASSANDRA_USER, DATACENTER, MANAGEMENT, MEMBER_LOGIN, NODE } from './identity';
 import { MemberSpec, serverJvmOptions } from './node';
-import { OPERATOR_PROP_CODE } from './ring';
+import { OPERATOR_PROP_CODE } from './operations';
 import { script } from './scripts';
 import { refuse, warn } from '../../core/guarantees/message';
 import { warnOfMissingDashboard } from '../../core/metrics/panels';

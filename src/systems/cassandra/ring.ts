@@ -22,20 +22,6 @@ export interface Ring {
   readonly zones: string[];
 }
 
-/** The code that lets an operator run the cluster, for hints. */
-export const OPERATOR_PROP_CODE = "operator: K8ssandraOperator.existing({ version: '1.32.5', watches: [...] })";
-
-/**
- * How a person removes members. Without the cleanup, the remaining members have old rows of the ranges that they get
- * back, but not their deletions.
- */
-export function describeRemovalSteps(decommissioned = 'them as decommissioned'): string {
-  return (
-    'run nodetool cleanup on each member that stays, or deleted rows come back; ' +
-    `then run nodetool decommission on one leaving member after the other, declare ${decommissioned}, and apply`
-  );
-}
-
 /** @throws if Cassandra can't distribute the copies evenly */
 export function resolveRing(
   { path, replicas, site, guarantees }: PlanRequest,

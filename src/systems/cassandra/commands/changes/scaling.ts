@@ -1,5 +1,5 @@
 import { ManualScaling } from '../../../../core/changes/manual-scaling';
-import { describeRemovalSteps, OPERATOR_PROP_CODE } from '../../ring';
+import { describeRemovalSteps, OPERATOR_PROP_CODE } from '../../operations';
 
 /** "More members" and "Fewer members" of docs/cassandra/README.md. */
 export const CASSANDRA_SCALING: ManualScaling = {
