@@ -25,7 +25,7 @@ export function cluster(): KafkaCluster {
   });
 }
 
-const { components, pdbs } = cluster().plan;
+const { components, pdbs } = cluster()._plan;
 const [atMost] = new Set(pdbs.map(({ maxUnavailable }) => maxUnavailable));
 const stop = (name: string) => components.find((component) => component.name === name)!.termination!;
 const waits = `${stop('broker').preStopSeconds} s for a broker, ${stop('controller').preStopSeconds} s for a controller`;

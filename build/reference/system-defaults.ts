@@ -42,13 +42,13 @@ export function systemDefaults(): Record<string, string> {
 }
 
 /** Returns the resources of the members that clients connect to. */
-function resourcesOf({ plan: { components, endpoints } }: DataCluster): string {
+function resourcesOf({ _plan: { components, endpoints } }: DataCluster): string {
   const { cpuMillis = 0, memoryBytes } = components.find(({ name }) => name === endpoints[0].component)!.resources;
   return `${cpuMillis / 1000} CPU and ${memoryBytes / MIB} MiB of memory`;
 }
 
 function guaranteesOf({
-  plan: {
+  _plan: {
     guarantees: { survives, keepsAcknowledgedWrites, servesDuringMaintenance },
   },
 }: DataCluster): string {

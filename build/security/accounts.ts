@@ -2,9 +2,9 @@ import { ApiObject, App } from 'cdk8s';
 import { IConstruct } from 'constructs';
 import type * as k8s from '../../src/core/manifests/k8s';
 import { KubeObject, labelOf } from '../../src/core/manifests/kube-object';
-import { MechanismPlan, WorkloadPlan } from '../../src/core/plan';
 import { BUILTIN_RENDERER } from '../../src/render/builtin/builtin-renderer';
 import { COMPONENT_LABEL } from '../../src/render/builtin/names';
+import { PlannedWorkload } from '../../src/render/planned-workload';
 
 export interface Permission {
   readonly verb: string;
@@ -19,31 +19,22 @@ export interface Account {
   readonly permissions: Permission[];
 }
 
-interface Workload extends IConstruct {
-  readonly plan: WorkloadPlan;
-  readonly mechanism: MechanismPlan;
-}
-
 /** Returns the ServiceAccounts of all clusters, processors and jobs, with the permissions that are bound to them. */
 export function serviceAccounts(app: App): Account[] {
   const rbac = manifests(app, /Role(Binding)?$/);
   return app.node
     .findAll()
-    .filter(isWorkload)
+    .filter(PlannedWorkload.findFor)
     .flatMap((workload) =>
       manifests(workload, /^ServiceAccount$/).map((account) => ({
-        system: systemName(workload),
+        system: systemName(PlannedWorkload.findFor(workload)!),
         component: labelOf(account, COMPONENT_LABEL) ?? account.metadata.name,
         permissions: boundPermissions(account, rbac),
       })),
     );
 }
 
-function isWorkload(construct: IConstruct): construct is Workload {
-  return 'plan' in construct && 'mechanism' in construct;
-}
-
-function systemName({ plan, mechanism }: Workload): string {
+function systemName({ plan, mechanism }: PlannedWorkload): string {
   return mechanism.name === BUILTIN_RENDERER.name
     ? plan.system
     : `${plan.system} on ${mechanism.name.replace(/ v?\d\S*$/, '')}`;

@@ -65,7 +65,7 @@ function declare(app: App, options: HookApp, repository: string): void {
   const workloads = apart ? new Chart(app, 'web', { namespace }) : data;
   const db = PostgresCluster.development(data, 'db', { version: PostgresVersion.V17 });
   const orders = db.addDatabase('orders');
-  const [{ image }] = db.plan.components;
+  const [{ image }] = db._plan.components;
   for (const workload of [migration(workloads, image, options), web(workloads, image, options)]) {
     orders.grantReadWrite(workload);
     PodSecurity.restrict(workload);

@@ -23,7 +23,7 @@ import { recordGrantCa, addCaBundle } from '../workloads/cluster/clients/ca-bund
 import { ClientMounts } from '../workloads/cluster/clients/client-mounts';
 import { GrantOptions } from '../workloads/cluster/clients/grant-options';
 import { crossNamespaceName } from '../workloads/cluster/clients/secret-copies';
-import { ExistingClusterProps, StatedGuarantees } from '../workloads/cluster/existing/existing-props';
+import { ExistingClusterProps, ExistingClusterGuarantees } from '../workloads/cluster/existing/existing-props';
 import { ServerCa } from '../workloads/cluster/existing/server-ca';
 import { resolveGrantees } from '../workloads/grantees/grantees';
 import { rightsOfWorkload, workloadName } from '../workloads/grantees/workload-rights';
@@ -66,7 +66,7 @@ export interface SharedClusterOptions {
    * `writes`.
    * @default - none is assumed
    */
-  readonly guarantees?: StatedGuarantees;
+  readonly guarantees?: ExistingClusterGuarantees;
   /**
    * The rules that may be violated, such as by different grants, which all get the privileges of this user.
    * @default - none
@@ -199,7 +199,7 @@ export class SharedUser extends Construct {
     const { system, clusterName, clusterNamespace, userName } = this.props;
     const call = { path: this.node.path, what: 'connect(workload)' };
     const files = { configMapName: this.objectName, secretName: this.objectName, trustSecretName: this.objectName };
-    const { images = {}, imageRegistry } = Platform.of(this).toSite();
+    const { images = {}, imageRegistry } = Platform.of(this)._toSite();
     const scriptImage = replaceImage(images, imageName(IMAGES.bash, imageRegistry));
     const grantees = resolveGrantees(call, workload, options.workloads);
     if (grantees[0].isSelection) {
@@ -229,7 +229,7 @@ export class SharedUser extends Construct {
   }
 
   private withDomain(host: string): string {
-    return dnsName(Platform.of(this).toSite(), host);
+    return dnsName(Platform.of(this)._toSite(), host);
   }
 
   /** Returns the props of an existing system that reads the copy of the user's Secret. */

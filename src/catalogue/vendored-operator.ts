@@ -115,7 +115,7 @@ export class VendoredOperator extends Construct {
 
 /** Returns an object with the images of the platform, and a Deployment also with its additions to pods. */
 function withPlatformSettings(scope: Construct, entry: CatalogueEntry, object: KubeObject): KubeObject {
-  const site = withResolvedTokens(scope, Platform._appliedTo(scope)?.toSite());
+  const site = withResolvedTokens(scope, Platform._appliedTo(scope)?._toSite());
   const withImages = withRewrittenImages(entry, object, site?.imageRegistry, site?.images);
   if (!site) return withImages;
   return site.pods

@@ -6,4 +6,5 @@ export * from './plan';
 export * from './platform';
 export * from './prop-check/untyped-call';
 export * from './props';
-export * from './store';
+export * from './store/shared-volume';
+export type { IStore } from './store/store';

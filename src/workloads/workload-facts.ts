@@ -1,9 +1,70 @@
 import { IConstruct } from 'constructs';
 import { declaredContents } from './cluster/declared-contents';
+import { holdsData } from '../core/guarantees/groups';
 import { refuse } from '../core/guarantees/message';
-import { AcceptedRisk, BackupPlan, Credentials, GuaranteeFacts } from '../core/plan';
+import { AcceptedRisk, Credentials, GuaranteeFacts, ObjectStoreKind } from '../core/plan';
 import { PlannedWorkload } from '../render/planned-workload';
 import { formatObject } from '../render/written-objects';
+
+/** An object store of backups. */
+export interface ObjectStoreFacts {
+  /** The API of the store. */
+  readonly kind: ObjectStoreKind;
+  /** The bucket, or the container. */
+  readonly bucket: string;
+  /** The prefix of the object names, without slashes at either end. Empty for the whole bucket. */
+  readonly path: string;
+  /**
+   * Azure's storage account.
+   * @default - none
+   */
+  readonly account?: string;
+  /**
+   * The URL of an S3-compatible store.
+   * @default - that of the cloud
+   */
+  readonly endpoint?: string;
+  /**
+   * The region of an S3 bucket.
+   * @default - the region that the platform sets in the pods
+   */
+  readonly region?: string;
+  /**
+   * The KMS key that encrypts the objects in Amazon S3.
+   * @default - the default encryption of the bucket
+   */
+  readonly kmsKeyArn?: string;
+}
+
+/** A regular trial restore of the newest backup. */
+export interface DrillFacts {
+  /** When drills start, in the syntax of CronJobs. */
+  readonly schedule: string;
+  /**
+   * The condition that the restored data must meet, in the system's language.
+   * @default - the data is not empty
+   */
+  readonly check?: string;
+}
+
+/** Regular backups in an object store. */
+export interface BackupFacts {
+  /** The store. The backups are in a folder with the workload's name. */
+  readonly store: ObjectStoreFacts;
+  /** When full backups start, in the syntax of CronJobs. */
+  readonly schedule: string;
+  /** The number of days for which backups are kept. */
+  readonly keepDays: number;
+  /** The most writes that a restore loses, in seconds (RPO). */
+  readonly losesSeconds: number;
+  /** The duration of a restore in seconds, if the volumes are full (RTO). */
+  readonly restoresSeconds: number;
+  /**
+   * The regular trial restore.
+   * @default - none
+   */
+  readonly drill?: DrillFacts;
+}
 
 /** A declared database of PostgreSQL, or a keyspace of Cassandra. */
 export interface DatabaseFacts {
@@ -99,8 +160,29 @@ export class WorkloadFacts {
    * The backups that the written objects make. Undefined if none are declared, or if their schedule is suspended or
    * removed. A patched schedule is included, and a suspended or removed drill is omitted.
    */
-  public get backup(): BackupPlan | undefined {
-    return copy(this.workload.written.backup);
+  public get backup(): BackupFacts | undefined {
+    const { backup } = this.workload.written;
+    if (!backup) return undefined;
+    const { store, schedule, keepDays, losesSeconds, restoresSeconds, drill } = backup;
+    const { kind, bucket, path, account, endpoint, region, kmsKeyArn } = store;
+    return copy({
+      store: { kind, bucket, path, account, endpoint, region, kmsKeyArn },
+      schedule,
+      keepDays,
+      losesSeconds,
+      restoresSeconds,
+      drill: drill && { schedule: drill.schedule, check: drill.check },
+    });
+  }
+
+  /**
+   * Whether a cluster keeps all of its data on persistent volumes. False for an existing server, a stream processor and
+   * a job, which have no data of their own in the Kubernetes cluster.
+   */
+  public get hasPersistentStorage(): boolean {
+    const plan = this.workload.declared;
+    const servers = plan.components.filter((component) => holdsData(plan, component));
+    return servers.length > 0 && servers.every(({ volumes = [] }) => volumes.some(({ persistent }) => persistent));
   }
 
   /** The rules that may be violated, each with its reason. */
@@ -136,7 +218,7 @@ export class WorkloadFacts {
   /** Returns all facts as plain data, with the construct's `path` instead of the construct. */
   public toJson(): any {
     const { name, namespaceName, system, isExisting, version, guarantees, backup, acceptedRisks } = this;
-    const { databases, topics, users, patchedObjects, removedObjects } = this;
+    const { hasPersistentStorage, databases, topics, users, patchedObjects, removedObjects } = this;
     return {
       path: this.construct.node.path,
       name,
@@ -146,6 +228,7 @@ export class WorkloadFacts {
       version,
       guarantees,
       backup,
+      hasPersistentStorage,
       acceptedRisks,
       databases,
       topics,

@@ -5,11 +5,11 @@ import { PlannedObject } from '../../src/core/manifests/write/planned-object';
 import { allows, mayConnect, Pod, selects } from '../render/builtin/networking/egress/policies';
 
 const OPTIONS = { egress: {}, fullDnsNames: true, serviceMesh: ServiceMesh.ISTIO };
-const { egress, fullDnsNames, serviceMesh, pods: outsideOfMesh } = Platform.onPrem(OPTIONS).toSite();
+const { egress, fullDnsNames, serviceMesh, pods: outsideOfMesh } = Platform.onPrem(OPTIONS)._toSite();
 
-const { toSite } = Platform.prototype;
-Platform.prototype.toSite = function () {
-  const site = toSite.call(this);
+const { _toSite } = Platform.prototype;
+Platform.prototype._toSite = function () {
+  const site = _toSite.call(this);
   return {
     ...site,
     egress,

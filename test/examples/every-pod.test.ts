@@ -19,11 +19,11 @@ const DEFAULTS = Platform.onPrem({
     tolerations: [{ key: 'company' }],
     imagePullSecrets: ['mirror'],
   },
-}).toSite();
+})._toSite();
 
-const { toSite } = Platform.prototype;
-Platform.prototype.toSite = function () {
-  return { ...toSite.call(this), imageRegistry: DEFAULTS.imageRegistry, pods: DEFAULTS.pods };
+const { _toSite } = Platform.prototype;
+Platform.prototype._toSite = function () {
+  return { ..._toSite.call(this), imageRegistry: DEFAULTS.imageRegistry, pods: DEFAULTS.pods };
 };
 
 // Operators can't take all of these additions, and warn of that.

@@ -323,7 +323,7 @@ test('a volume that nothing mounts causes a warning', () => {
 });
 
 describe.each(['postgres', 'kafka', 'cassandra'] as const)('a mount inside the data volume of %s', (kind) => {
-  const dataPathOf = (db: DataCluster) => db.plan.components[0].volumes!.find(({ persistent }) => persistent)!.path;
+  const dataPathOf = (db: DataCluster) => db._plan.components[0].volumes!.find(({ persistent }) => persistent)!.path;
 
   test.each(['/base', '//base'])('at %s needs an accepted risk', (folder) => {
     const mountPath = dataPathOf(new Shop()[kind]('db')) + folder;
@@ -335,7 +335,7 @@ describe.each(['postgres', 'kafka', 'cassandra'] as const)('a mount inside the d
     const synthesize = (acceptedRisks: Risk[]) => {
       const shop = new Shop();
       const db = shop[kind]('db', { acceptedRisks });
-      db.object('StatefulSet', `db-${db.plan.components[0].name}`).addJsonPatch(
+      db.object('StatefulSet', `db-${db._plan.components[0].name}`).addJsonPatch(
         JsonPatch.add('/spec/template/spec/volumes/-', { name: 'fast', emptyDir: {} }),
         JsonPatch.add('/spec/template/spec/containers/0/volumeMounts/-', {
           name: 'fast',

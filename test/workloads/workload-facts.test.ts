@@ -56,6 +56,21 @@ test('Kafka has its topics with their copies, and its users', () => {
   expect(users).toEqual([{ name: 'audit', credentials: Credentials.CERTIFICATE }]);
 });
 
+test('storage is persistent only if all servers with data have a persistent volume', () => {
+  const persistent = DataStorage.persistent(Size.gibibytes(5));
+  const kafka = (storage: DataStorage) =>
+    new KafkaCluster(shopChart(), 'events', {
+      version: KafkaVersion.V4_3_1,
+      replicas: 3,
+      storage,
+      controllerStorage: persistent,
+    });
+  const clusters = [kafka(persistent), VALKEY.create(shopChart()), CLOUD_NATIVE_PG.create(shopChart())];
+  expect(clusters.map((cluster) => WorkloadFacts.of(cluster).hasPersistentStorage)).toEqual([true, true, true]);
+  expect(WorkloadFacts.of(kafka(DataStorage.ephemeral(Size.gibibytes(5)))).hasPersistentStorage).toBe(false);
+  expect(WorkloadFacts.allIn(appsOf('managed')[0]).filter((facts) => facts.hasPersistentStorage)).toEqual([]);
+});
+
 test("Cassandra's keyspaces are its databases", () => {
   const db = K8SSANDRA.create(shopChart()) as CassandraCluster;
   db.addKeyspace('carts');

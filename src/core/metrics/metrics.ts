@@ -141,8 +141,8 @@ export class Metrics {
 
   private constructor(private readonly request: MetricsRequest) {}
 
-  /** Returns the validated options, for engines. */
-  public toRequest(): MetricsRequest {
+  /** Returns the validated options, for engines. @internal */
+  public _toRequest(): MetricsRequest {
     return this.request;
   }
 }
@@ -171,5 +171,5 @@ function resolveMetricsOptions(path: string, options: MetricsOptions): MetricsRe
       change: `write runbooks: ${suggestValidSpelling(runbooks, URL_WITHOUT_FRAGMENT, 'https://wiki.example.com/kafka', page)}`,
     });
   }
-  return { scrape: scrape.toPlan(), collectorNamespace, dashboard, runbooks };
+  return { scrape: scrape._toPlan(), collectorNamespace, dashboard, runbooks };
 }

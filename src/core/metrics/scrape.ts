@@ -66,8 +66,8 @@ export class Scrape {
 
   private constructor(private readonly plan: ScrapePlan) {}
 
-  /** Returns the plan's part about scraping. */
-  public toPlan(): ScrapePlan {
+  /** Returns the plan's part about scraping. @internal */
+  public _toPlan(): ScrapePlan {
     return this.plan;
   }
 }

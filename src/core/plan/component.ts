@@ -42,7 +42,7 @@ export enum ComponentKind {
 /**
  * A permission on the Kubernetes API that the pods of a component need.
  */
-export interface PolicyRule {
+export interface ApiPermission {
   /** API group, '' for the core group. */
   readonly apiGroup: string;
   /** Plural resource name, such as `configmaps`. */
@@ -82,7 +82,7 @@ export interface InitStepPlan {
    * Its permissions in the namespace. The main container gets no token for them.
    * @default - none
    */
-  readonly permissions?: PolicyRule[];
+  readonly permissions?: ApiPermission[];
 }
 
 /**
@@ -398,7 +398,7 @@ export interface ComponentPlan {
    * Permissions on the Kubernetes API.
    * @default - none, and the pods get no token
    */
-  readonly permissions?: PolicyRule[];
+  readonly permissions?: ApiPermission[];
   /**
    * Readiness probe. It succeeds when the pod is a full member again. Later runs in the same process are cheap and
    * local.

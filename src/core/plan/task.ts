@@ -1,4 +1,4 @@
-import { PolicyRule } from './component';
+import { ApiPermission } from './component';
 import { VariablePlan } from './container';
 import { CloudIdentity } from './identity';
 import { DestinationPlan } from './network';
@@ -176,7 +176,7 @@ export interface TaskPlan {
    * Permissions on the Kubernetes API.
    * @default - none, and the pods get no token
    */
-  readonly permissions?: PolicyRule[];
+  readonly permissions?: ApiPermission[];
   /**
    * Number of retries after a failed run.
    * @default 6

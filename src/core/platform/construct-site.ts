@@ -7,5 +7,5 @@ import { SitePlan } from '../plan';
 export function resolveSite(construct: IConstruct, declared?: Platform): SitePlan {
   trackWarnings(construct);
   const platform = declared ?? Platform.of(construct);
-  return platform.toSite();
+  return platform._toSite();
 }

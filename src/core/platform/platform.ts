@@ -134,8 +134,8 @@ export class Platform {
     this.appliedApps.add(root);
   }
 
-  /** Returns the platform as plain data, for plans. */
-  public toSite(): SitePlan {
+  /** Returns the platform as plain data, for plans. @internal */
+  public _toSite(): SitePlan {
     return { ...this.site, zones: [...this.site.zones] };
   }
 }

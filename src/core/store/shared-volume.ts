@@ -94,19 +94,19 @@ export class SharedVolume implements IStore, ISource, ISink {
     return this.volume.claimName ?? 'a new volume';
   }
 
-  /** Returns the volume as plain data. */
-  public toRequest(): StoreRequest {
+  /** Returns the volume as plain data. @internal */
+  public _toRequest(): StoreRequest {
     return { volume: this.volume };
   }
 
   /** @internal */
   public _connectSource(): FlowConnection {
-    return storeSource(this.flowName, this.toRequest());
+    return storeSource(this.flowName, this._toRequest());
   }
 
   /** @internal */
   public _connectSink(client: FlowClient, use?: SinkUse): FlowConnection {
-    return storeSink(this.flowName, this.toRequest(), client, use);
+    return storeSink(this.flowName, this._toRequest(), client, use);
   }
 }
 

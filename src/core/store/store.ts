@@ -58,6 +58,6 @@ export interface StoreUse {
  * Storage outside of the pods that outlives them: `ObjectStore` or `SharedVolume`.
  */
 export interface IStore {
-  /** Returns the storage as plain data. */
-  toRequest(): StoreRequest;
+  /** Returns the storage as plain data. @internal */
+  _toRequest(): StoreRequest;
 }

@@ -73,11 +73,13 @@ export class CertManager extends Construct implements IInstalledOperator {
     this.definitions = definitions;
   }
 
-  public checkWatches(path: string, namespaceName: string): void {
+  /** @internal */
+  public _checkWatches(path: string, namespaceName: string): void {
     checkWatches(path, namespaceName, this.installation.instance);
   }
 
-  public checkKubernetes(path: string, minor: number): void {
+  /** @internal */
+  public _checkKubernetes(path: string, minor: number): void {
     checkKubernetes(path, minor, this.installation.instance);
   }
 

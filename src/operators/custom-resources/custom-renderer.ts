@@ -26,6 +26,6 @@ export function checkOperatorUsable(
   namespaceName: string,
   site: SitePlan,
 ): void {
-  operator.checkWatches(path, namespaceName);
-  operator.checkKubernetes(path, site.kubernetesMinor);
+  operator._checkWatches(path, namespaceName);
+  operator._checkKubernetes(path, site.kubernetesMinor);
 }

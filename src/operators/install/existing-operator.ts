@@ -43,11 +43,11 @@ export class ExistingOperator implements IInstalledOperator {
     this.watchedNamespaces = watchedNamespaceNames(instance);
   }
 
-  public checkWatches(path: string, namespaceName: string): void {
+  public _checkWatches(path: string, namespaceName: string): void {
     checkWatches(path, namespaceName, this.instance);
   }
 
-  public checkKubernetes(path: string, minor: number): void {
+  public _checkKubernetes(path: string, minor: number): void {
     checkKubernetes(path, minor, this.instance);
   }
 }

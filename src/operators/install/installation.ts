@@ -90,7 +90,7 @@ export class Installation {
     const { path } = scope.node;
     const version = resolveOperatorVersion(path, entry, props.version);
     const namespaceName = resolveOperatorNamespace(scope, props.namespaceName);
-    const site = (props.platform ?? Platform.of(scope)).toSite();
+    const site = (props.platform ?? Platform.of(scope))._toSite();
     checkKubernetes(path, site.kubernetesMinor, { entry, version });
     checkImageRegistry(path, props.imageRegistry);
     checkPodsProp(path, props.pods);
@@ -361,7 +361,7 @@ function requireCertManager(
       change,
     });
   }
-  certManager?.checkWatches(path, namespaceName);
+  certManager?._checkWatches(path, namespaceName);
   if (certManager) return;
   scope.node.addValidation({
     validate: () =>

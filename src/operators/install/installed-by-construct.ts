@@ -40,11 +40,13 @@ export abstract class InstalledOperator extends Construct implements IInstalledO
     return [...this.installation!.definitions];
   }
 
-  public checkWatches(path: string, namespaceName: string): void {
+  /** @internal */
+  public _checkWatches(path: string, namespaceName: string): void {
     checkWatches(path, namespaceName, this._instance);
   }
 
-  public checkKubernetes(path: string, minor: number): void {
+  /** @internal */
+  public _checkKubernetes(path: string, minor: number): void {
     checkKubernetes(path, minor, this._instance);
   }
 

@@ -16,7 +16,7 @@ import {
   EndpointRole,
   Failure,
   LossEffect,
-  PolicyRule,
+  ApiPermission,
   PlacementPlan,
   PortPlan,
   MemberSelection,
@@ -103,7 +103,7 @@ export function controllerPlan(request: ControllerRequest): WorkloadPlan {
     monitoring: {
       port: 'metrics',
       collectorNamespace: checkCollectorNamespace(path, controller.metrics?.collectorNamespace ?? 'monitoring'),
-      scrape: (controller.metrics?.scrape ?? Scrape.annotations()).toPlan(),
+      scrape: (controller.metrics?.scrape ?? Scrape.annotations())._toPlan(),
       alerts: [],
     },
     acceptedRisks: controller.webhook ? [WEBHOOK_RISK] : [],
@@ -281,7 +281,7 @@ function resolveCertificatePath(
       });
 }
 
-function checkPermissions(path: string, prop: string, permissions: PolicyRule[] = []): PolicyRule[] {
+function checkPermissions(path: string, prop: string, permissions: ApiPermission[] = []): ApiPermission[] {
   const withoutVerbs = permissions.find(({ verbs }) => verbs.length === 0);
   if (withoutVerbs) {
     refuse({
@@ -299,7 +299,7 @@ function checkPermissions(path: string, prop: string, permissions: PolicyRule[] 
  * Returns the permissions of `grants`. Those without a scope apply to the watched namespaces, because the controller
  * creates its Roles there.
  */
-function resolveGrants(path: string, { grants, watchedNamespaces: namespaces }: OperatorController): PolicyRule[] {
+function resolveGrants(path: string, { grants, watchedNamespaces: namespaces }: OperatorController): ApiPermission[] {
   const defaultScope = namespaces ? { namespaces } : { clusterWide: true };
   return checkPermissions(path, 'grants', grants).map((permission) =>
     permission.namespaces || permission.clusterWide ? permission : { ...permission, ...defaultScope },

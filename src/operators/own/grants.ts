@@ -1,6 +1,6 @@
 import { OperatorController } from './operator-props';
 import { formatMessage } from '../../core/guarantees/message';
-import { PolicyRule } from '../../core/plan';
+import { ApiPermission } from '../../core/plan';
 
 /*
  * The API server lets a controller grant only RBAC permissions that it has:
@@ -41,7 +41,7 @@ export function grantWarnings(path: string, controller: OperatorController): str
     });
 }
 
-function allowsRbacVerb({ apiGroup, resource, verbs }: PolicyRule, verb: string, resources: string[]): boolean {
+function allowsRbacVerb({ apiGroup, resource, verbs }: ApiPermission, verb: string, resources: string[]): boolean {
   return (
     [RBAC_GROUP, '*'].includes(apiGroup) &&
     [...resources, '*'].includes(resource) &&

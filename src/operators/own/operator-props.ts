@@ -4,7 +4,7 @@ import { AdmissionWebhook, MutatingWebhook } from './admission-webhook';
 import { CustomResource } from './custom-resource';
 import { Certificates } from '../../core/certificates';
 import { Scrape } from '../../core/metrics';
-import { PolicyRule, PodOptions } from '../../core/plan';
+import { ApiPermission, PodOptions } from '../../core/plan';
 
 /**
  * The metrics endpoint of the controller, and how Prometheus collects from it.
@@ -135,14 +135,14 @@ export interface OperatorController {
    * Additional RBAC permissions. Without `namespaces` or `clusterWide` they apply to the controller's own namespace.
    * @default - none
    */
-  readonly permissions?: PolicyRule[];
+  readonly permissions?: ApiPermission[];
   /**
    * RBAC permissions that the controller grants to others with the Roles that it owns. The controller gets them too,
    * because the API server lets it grant only permissions that it has. Without `namespaces` or `clusterWide` they apply
    * to the namespaces in which it reconciles custom resources.
    * @default - none
    */
-  readonly grants?: PolicyRule[];
+  readonly grants?: ApiPermission[];
   /**
    * Whether the controller writes Events.
    * @default true

@@ -80,7 +80,7 @@ export class Operator extends Construct {
         expected: 'a namespace of the chart, because names and RBAC rules contain it',
         change: `write new Chart(app, '${Chart.of(this).node.id}', { namespace: '${id}' })`,
       });
-    const site = Platform.of(this).toSite();
+    const site = Platform.of(this)._toSite();
     this.resources = [
       ...(props.resources ?? []).map((resource) => resolveCustomResource(path, group ?? '', resource)),
       ...(props.definitions === undefined ? [] : readGeneratedCrds(path, props.definitions)),
@@ -157,8 +157,8 @@ export class Operator extends Construct {
     this.node.addValidation({ validate: () => this.validateObjects() });
   }
 
-  /** The plan of the controller, as plain data. */
-  public get plan(): WorkloadPlan {
+  /** The plan of the controller, as plain data. @internal */
+  public get _plan(): WorkloadPlan {
     return this.workloadPlan;
   }
 

@@ -1,7 +1,7 @@
 import { ApiResource } from 'cdk8s-plus-27';
 import { ResourceScope } from './custom-resource';
 import { ResolvedResource } from './definition';
-import { PolicyRule } from '../../core/plan';
+import { ApiPermission } from '../../core/plan';
 
 /* The minimum RBAC permissions for the kinds that a controller declares, with the reason for the verbs. */
 
@@ -62,7 +62,7 @@ export interface ControllerAccess {
   readonly controllerNamespace: string;
 }
 
-export function controllerPermissions(access: ControllerAccess): PolicyRule[] {
+export function controllerPermissions(access: ControllerAccess): ApiPermission[] {
   const {
     resources,
     owns,
@@ -88,7 +88,7 @@ export function controllerPermissions(access: ControllerAccess): PolicyRule[] {
         ],
       }
     : scopeFor(false);
-  const onCustomResources = resources.flatMap(({ group: apiGroup, kind, plural, scope }): PolicyRule[] => {
+  const onCustomResources = resources.flatMap(({ group: apiGroup, kind, plural, scope }): ApiPermission[] => {
     const permissionScope = scopeFor(scope === ResourceScope.CLUSTER);
     return [
       {
@@ -109,7 +109,7 @@ export function controllerPermissions(access: ControllerAccess): PolicyRule[] {
     ...distinctResources(watches)
       .filter((resource) => !owned.has(resourceKey(resource)))
       .map((resource) => ({ resource, verbs: READ_VERBS })),
-  ].map(({ resource: { apiGroup, resourceType }, verbs }): PolicyRule => ({
+  ].map(({ resource: { apiGroup, resourceType }, verbs }): ApiPermission => ({
     apiGroup,
     resource: resourceType,
     verbs,

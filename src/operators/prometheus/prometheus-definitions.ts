@@ -41,7 +41,7 @@ export class PrometheusDefinitions extends Construct {
     super(scope, id);
     const { path } = this.node;
     const version = resolveOperatorVersion(path, PROMETHEUS_OPERATOR, props.version);
-    checkKubernetes(path, (props.platform ?? Platform.of(this)).toSite().kubernetesMinor, {
+    checkKubernetes(path, (props.platform ?? Platform.of(this))._toSite().kubernetesMinor, {
       entry: PROMETHEUS_OPERATOR,
       version,
     });

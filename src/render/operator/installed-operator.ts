@@ -20,14 +20,16 @@ export interface IInstalledOperator {
    * @param namespaceName the namespace of the custom resources
    * @throws if it does not watch the namespace, because the API server would accept the custom resources, but no
    * operator would process them
+   * @internal
    */
-  checkWatches(path: string, namespaceName: string): void;
+  _checkWatches(path: string, namespaceName: string): void;
   /**
    * Checks that the operator supports a version of Kubernetes.
    *
    * @param path the path of the caller, for the message
    * @param minor the minor version, 34 for 1.34
    * @throws if the version is not supported
+   * @internal
    */
-  checkKubernetes(path: string, minor: number): void;
+  _checkKubernetes(path: string, minor: number): void;
 }

@@ -65,7 +65,7 @@ export class CassandraCluster extends DataCluster {
    */
   constructor(scope: Construct, id: string, props: CassandraClusterProps) {
     super(scope, id, { ...props, engine: asClusterEngine(new CassandraEngine(props, true)) });
-    const { plan } = this;
+    const plan = this._plan;
     const hasOperator = props.operator !== undefined;
     this.keepsAcknowledgedWrites = plan.guarantees.keepsAcknowledgedWrites;
     const service = dnsName(plan.site, `${plan.name}.${plan.namespaceName}.svc`);

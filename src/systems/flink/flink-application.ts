@@ -117,8 +117,6 @@ export class FlinkApplication implements IStreamApplication {
 
   /** The system's name, `flink`. */
   public readonly system = 'flink';
-  /** Whether the library makes the plan, so that users can't change it. @internal */
-  public readonly _isOfLibrary = true;
 
   private constructor(
     private readonly options: FlinkOptions,
@@ -126,8 +124,8 @@ export class FlinkApplication implements IStreamApplication {
     private readonly pythonProgram?: PythonProgram,
   ) {}
 
-  /** Returns the plan for a declaration. @throws if Flink does not support the declaration */
-  public plan(request: StreamRequest): WorkloadPlan {
+  /** Returns the plan for a declaration. @throws if Flink does not support the declaration @internal */
+  public _plan(request: StreamRequest): WorkloadPlan {
     const jars = resolveDownloads(request.path, JARS_PROP, this.options.jars);
     const resolved = this.resolveProgram(request);
     const { needs, databases = [], secrets = [] } = resolved;

@@ -73,7 +73,7 @@ import {
   TerminationPlan,
   GroupPlan,
   LossEffect,
-  PolicyRule,
+  ApiPermission,
   PlacementPlan,
   ResourcePlan,
   MemberSelection,
@@ -326,7 +326,7 @@ const STATELESS_LEADER_FIELDS: Pick<ComponentPlan, 'kind' | 'update'> = {
 function leaderPermissions(
   request: StreamRequest,
   { _hasKnownConfigMapNames: knowsNames }: FlinkVersion,
-): PolicyRule[] {
+): ApiPermission[] {
   const configMaps = { apiGroup: '', resource: 'configmaps' };
   const [unnamedVerbs, namedVerbs] = [
     ['create', 'list', 'watch'],

@@ -2,7 +2,7 @@ import { FlinkOptions } from './flink-options';
 import { FACTS_FILE, haClusterId, deriveJobId, leaderName, emptySavepointPath, findStartRecordName } from './identity';
 import { FlinkStateStore } from './state';
 import { refuse } from '../../core/guarantees/message';
-import { FilePlan, FlowDirection, PolicyRule, ProgramPlan } from '../../core/plan';
+import { FilePlan, FlowDirection, ApiPermission, ProgramPlan } from '../../core/plan';
 import { StreamRequest } from '../../workloads/stream/stream-application';
 
 /*
@@ -38,7 +38,7 @@ export function workerArguments(request: StreamRequest, state: FlinkStateStore):
  * create the ConfigMap with its start, compare their image with that of the leaders' pods, and delete the Jobs of
  * earlier releases, whose names are unknown.
  */
-export function workerPermissions({ release }: StreamRequest): PolicyRule[] {
+export function workerPermissions({ release }: StreamRequest): ApiPermission[] {
   const configMaps = { apiGroup: '', resource: 'configmaps' };
   if (release === undefined) return [{ ...configMaps, verbs: ['list', 'watch'] }];
   return [

@@ -1,5 +1,5 @@
 import { strippedScript } from './scripts';
-import { FlowDatabase } from '../../core/flow';
+import { FlowDatabase } from '../../core/flow/flow-database';
 import { refuse } from '../../core/guarantees/message';
 import { ComponentPlan, FilePlan } from '../../core/plan';
 import { Download, downloadScript, downloadVariables, parseDestination } from '../../workloads/cluster/downloads';

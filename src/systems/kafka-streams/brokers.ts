@@ -1,4 +1,4 @@
-import { FlowServer } from '../../core/flow';
+import { FlowServer } from '../../core/flow/flow-server';
 import { refuse } from '../../core/guarantees/message';
 import { formatEnumConstant } from '../../core/guarantees/words';
 import { ConflictPlan, Delivery, Failure, FlowDirection, FlowEnd } from '../../core/plan';

@@ -38,8 +38,6 @@ export class KafkaStreamsApplication implements IStreamApplication {
 
   /** The system's name, `kafka-streams`. */
   public readonly system: string = SYSTEM;
-  /** Whether the library makes the plan, so that users can't change it. @internal */
-  public readonly _isOfLibrary = true;
 
   private constructor(private readonly options: KafkaStreamsOptions) {}
 
@@ -57,8 +55,8 @@ export class KafkaStreamsApplication implements IStreamApplication {
     };
   }
 
-  /** Returns the plan for a declaration. @throws if Kafka Streams does not support the declaration */
-  public plan(request: StreamRequest): WorkloadPlan {
+  /** Returns the plan for a declaration. @throws if Kafka Streams does not support the declaration @internal */
+  public _plan(request: StreamRequest): WorkloadPlan {
     return kafkaStreamsPlan(request, this.options);
   }
 }

@@ -22,7 +22,7 @@ import { maxRebalanceSeconds, Timeouts, resolveTimeouts, COMMIT_INTERVAL_KEY } f
 import { checkTuning } from './tuning';
 import { agentSetup, monitoring } from './watching';
 import { workerPlacement, WorkDistribution, resolveWorkDistribution } from './work';
-import { FlowServer } from '../../core/flow';
+import { FlowServer } from '../../core/flow/flow-server';
 import { fix, formatAlternatives } from '../../core/guarantees/fix';
 import { refuse } from '../../core/guarantees/message';
 import { withJmxExporter } from '../../core/metrics/jmx-exporter';

@@ -1,6 +1,6 @@
 import { KafkaStreamsOptions } from './kafka-streams-options';
 import { remainingPods, WorkDistribution } from './work';
-import { FlowServer } from '../../core/flow';
+import { FlowServer } from '../../core/flow/flow-server';
 import { refuse, warn } from '../../core/guarantees/message';
 import { ResourcePlan } from '../../core/plan';
 import { GIB, MIB } from '../../core/props/bytes';

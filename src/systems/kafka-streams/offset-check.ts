@@ -1,7 +1,7 @@
 import { join } from 'path';
 import { FILES_PATH } from './identity';
 import { KafkaStreamsOptions } from './kafka-streams-options';
-import { FlowServer } from '../../core/flow';
+import { FlowServer } from '../../core/flow/flow-server';
 import { findAcceptedNames, refuseUnlessAccepted } from '../../core/guarantees/named-violations';
 import { Rule } from '../../core/guarantees/rule';
 import { findConstruct } from '../../core/guarantees/warning-log';

@@ -2,7 +2,7 @@ import { RUN_PATH, STATE_PATH } from './identity';
 import { isKnownSetting, findSimilarSetting, TOPIC_PREFIX } from './known-settings';
 import { COMMIT_INTERVAL_KEY, Timeouts, TRANSACTION_TIMEOUT_KEY } from './timeouts';
 import { WorkDistribution } from './work';
-import { FlowServer } from '../../core/flow';
+import { FlowServer } from '../../core/flow/flow-server';
 import { refuse, warn } from '../../core/guarantees/message';
 import { refuseUnlessAccepted } from '../../core/guarantees/named-violations';
 import { Rule } from '../../core/guarantees/rule';

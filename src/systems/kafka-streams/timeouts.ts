@@ -1,6 +1,6 @@
 import { Duration } from 'cdk8s';
 import { KafkaStreamsOptions } from './kafka-streams-options';
-import { FlowServer } from '../../core/flow';
+import { FlowServer } from '../../core/flow/flow-server';
 import { refuse } from '../../core/guarantees/message';
 import { Delivery, FlowEnd } from '../../core/plan';
 import { parseDurationMillis, nearestWholeNumber } from '../../core/props/hint-code';

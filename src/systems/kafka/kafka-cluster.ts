@@ -34,6 +34,7 @@ import { suggestValidSpelling } from '../../core/props/hint-code';
 import { propertiesFile } from '../../core/props/properties-file';
 import { formatValue } from '../../core/props/values';
 import { markAsDevelopment } from '../../render/neighbours';
+import { PlannedWorkload } from '../../render/planned-workload';
 import { ClusterUsers } from '../../workloads/cluster/clients/cluster-users';
 import { SECRETS_TASK } from '../../workloads/cluster/clients/connection-secrets';
 import { GrantOptions } from '../../workloads/cluster/clients/grant-options';
@@ -135,7 +136,7 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
     // without draining brokers
     this.activeBrokers = props.replicas - resolveDrainingBrokers(this.node.path, props.replicas, props.draining).length;
     this.config = props.config ?? {};
-    this.guarantees = this.plan.guarantees;
+    this.guarantees = this._plan.guarantees;
     this.resolvedExternalAccess = props.externalAccess;
     this.resolvedListeners = props.addedListeners ?? [];
     this.canCheckSettings = props.version.proven; // newer versions may have other settings
@@ -146,13 +147,13 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
       reservedUsers: RESERVED_USERS,
       addUser: (name) => this.addUser(name),
       port: (user) => listenerForUser(user).portNumber,
-      tls: { hosts: encryptedHosts(this.plan), plainPorts, switches: TLS_SWITCHES },
+      tls: { hosts: encryptedHosts(this._plan), plainPorts, switches: TLS_SWITCHES },
       clientFiles: (user) => ({ 'client.properties': propertiesFile(this.clientProperties(user)) }),
       rights: (user) => user._plannedRights(),
       privileges: kafkaPrivileges,
       usersTask: (users) => usersTask(this.taskContext, users, this.revokedPrincipals),
       addSecretsTask: () => {
-        const { plan } = this;
+        const plan = this._plan;
         // An operator sets the passwords without this check.
         const passwordCheck = props.operator ? undefined : script('password.awk');
         this._addTask(SECRETS_TASK, () =>
@@ -163,7 +164,7 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
     this.node.addValidation({ validate: () => this.warnOfUnreachableUsers() });
     this.node.addValidation({ validate: () => this.warnOfClosedListeners() });
     this._clients = new KafkaClients(this, this.users, {
-      imageVersion: this.plan.version,
+      imageVersion: this._plan.version,
       guarantees: this.guarantees,
       brokerSettings: this.config,
       defaultReplicationFactor: this.defaultReplicationFactor(),
@@ -175,7 +176,7 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
         declaredClusterConnection(this.bootstrapServers(user), this.users.clients.mountPath, user),
     });
     this.taskContext = {
-      site: this.plan.site,
+      site: this._plan.site,
       name: this.clusterName,
       namespaceName: this.namespaceName,
       secretNames: props.certificates?._secrets,
@@ -194,7 +195,7 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
   public addTopic(name: string, options: KafkaTopicOptions): KafkaTopic {
     checkTopic(this.node.path, name, options, this.activeBrokers);
     if (this.canCheckSettings) checkTopicSettings(this.node.path, `addTopic('${name}')`, options.config);
-    checkNewerSettings(this.node.path, `addTopic('${name}').config`, this.plan.version, options.config);
+    checkNewerSettings(this.node.path, `addTopic('${name}').config`, this._plan.version, options.config);
     const topic = this._clients.addTopic(name, options);
     if (this._clients.topicCount === 1) {
       this._addTask('topics', () => topicsTask(this.taskContext, this._clients.allTopics));
@@ -241,7 +242,7 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
       refuse({
         path: this.node.path,
         what: 'revoke',
-        problem: `${this.mechanism.name} itself removes users that are no longer declared`,
+        problem: `${PlannedWorkload.findFor(this)!.mechanism.name} itself removes users that are no longer declared`,
         change: 'remove revoke()',
       });
     }

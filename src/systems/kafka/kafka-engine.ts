@@ -275,7 +275,7 @@ export class KafkaEngine implements LibraryEngine<KafkaOptions> {
       return this.checkQuorumStorage(
         request,
         'controllerStorage',
-        storageOf(request.path, controllerStorage.toRequest()),
+        storageOf(request.path, controllerStorage._toRequest()),
       );
     }
     const { bytes, persistent, ...rest } = request.storage;

@@ -148,7 +148,7 @@ export class PostgresCluster extends DataCluster implements IPostgresCluster {
     const backup = withResolvedTokens(scope, options.backup);
     const engine = new PostgresEngine({ ...options, backup }, { setup: false }, props.site);
     super(scope, id, { ...props, engine: asClusterEngine(engine) });
-    const { plan } = this;
+    const plan = this._plan;
     const hasOperator = props.operator !== undefined;
     this.host = dnsName(plan.site, serviceHostName(plan, props.pooler ? POOLER : PRIMARY));
     this.props = props;
@@ -365,7 +365,7 @@ export class PostgresCluster extends DataCluster implements IPostgresCluster {
    * data from its primary.
    */
   private addImport(database: string, options: PostgresDatabaseOptions): void {
-    const { plan } = this;
+    const plan = this._plan;
     const sourceLogin = resolveImportSource(this, plan, this._imageRegistry, database, options);
     if (plan.pair?.isPrimary === false) return;
     const { operator, initializeAgain } = this.props;

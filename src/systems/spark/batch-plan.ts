@@ -17,7 +17,7 @@ import {
 } from '../../core/plan';
 import { DO_NOT_DISRUPT } from '../../core/props/nodes';
 import { withNativeSidecars } from '../../core/props/pod-spec';
-import { BatchRequest } from '../../workloads/batch';
+import { BatchRequest } from '../../workloads/batch/batch-application';
 
 /** An eviction costs the whole attempt, so neither Karpenter nor the cluster autoscaler removes the driver's node. */
 const DRIVER_ANNOTATIONS = { ...DO_NOT_DISRUPT, 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'false' };

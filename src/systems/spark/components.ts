@@ -50,7 +50,7 @@ import {
   StoreMount,
   storeMount,
 } from '../../core/store/store-mounts';
-import { BatchRequest } from '../../workloads/batch';
+import { BatchRequest } from '../../workloads/batch/batch-application';
 import { PythonProgram } from '../../workloads/files/python-program';
 
 /*
@@ -279,7 +279,7 @@ function dataAndLogStores(
   { workName, stores = [] }: SparkRequest,
   { eventLogs }: SparkOptions,
 ): { data: StoreMount[]; logs: StoreMount[] } {
-  const logs = eventLogs && eventLogs.toRequest();
+  const logs = eventLogs && eventLogs._toRequest();
   return {
     data: stores.map(({ store, written }) => storeMount(store, `${workName}-data`, dataMountPath, !written)),
     logs: logs ? [storeMount(logs, `${workName}-event-logs`, () => EVENT_LOGS_PATH)] : [],

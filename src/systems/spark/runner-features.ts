@@ -1,5 +1,5 @@
 import { refuse } from '../../core/guarantees/message';
-import { BatchRequest } from '../../workloads/batch';
+import { BatchRequest } from '../../workloads/batch/batch-application';
 
 /** The ways to run Spark. */
 export type SparkRunner = 'built-in objects' | 'spark-operator';

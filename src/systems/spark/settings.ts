@@ -1,6 +1,6 @@
 import { BLOCKS_PORT, RPC_PORT } from './identity';
 import { SparkVersion } from './spark-version';
-import { PolicyRule, ResourcePlan } from '../../core/plan';
+import { ApiPermission, ResourcePlan } from '../../core/plan';
 
 /*
  * Sources: https://spark.apache.org/docs/latest/running-on-kubernetes.html,
@@ -75,7 +75,7 @@ export function keepsExecutors(settings: Settings): boolean {
 /**
  * Returns the permissions of the driver. It changes the labels and annotations of executors only with some settings.
  */
-export function driverPermissions(settings: Settings): PolicyRule[] {
+export function driverPermissions(settings: Settings): ApiPermission[] {
   const patchesExecutors =
     keepsExecutors(settings) ||
     ['decommissionLabel', 'podDeletionCost'].some((key) => `spark.kubernetes.executor.${key}` in settings);

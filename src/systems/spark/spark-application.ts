@@ -11,9 +11,11 @@ import { suggestValidSpelling } from '../../core/props/hint-code';
 import { checkImage, checkImageVersion, hasBuildTag } from '../../core/props/image';
 import { checkProgramArguments, checkEntryClass, suggestPathInImage } from '../../core/props/program';
 import { formatValue } from '../../core/props/values';
-import { BatchRequest, IBatchApplication } from '../../workloads/batch';
+import { IBatchApplication } from '../../workloads/batch';
+import { BatchRequest } from '../../workloads/batch/batch-application';
 import { findScriptInFiles, withPythonProgram } from '../../workloads/files/python-program';
-import { IStreamApplication, StreamProcessorProps, StreamRequest } from '../../workloads/stream';
+import { IStreamApplication, StreamProcessorProps } from '../../workloads/stream';
+import { StreamRequest } from '../../workloads/stream/stream-application';
 
 /**
  * A program on Apache Spark 3.5 or later, for a `BatchJob` or, with Structured Streaming, for a `StreamProcessor`. Each
@@ -64,18 +66,16 @@ export class SparkApplication implements IBatchApplication, IStreamApplication {
 
   /** The system's name, `spark`. */
   public readonly system = 'spark';
-  /** Whether the library makes the plan, so that users can't change it. @internal */
-  public readonly _isOfLibrary = true;
 
   private constructor(private readonly application: Application) {}
 
-  /** Returns the plan of a batch job. @throws if Spark does not support the declaration */
-  public planBatch(request: BatchRequest): WorkloadPlan {
+  /** Returns the plan of a batch job. @throws if Spark does not support the declaration @internal */
+  public _planBatch(request: BatchRequest): WorkloadPlan {
     return this.withPython(request, batchPlan(request, this.application), request.run !== undefined);
   }
 
-  /** Returns the plan of a stream processor. @throws if Spark does not support the declaration */
-  public plan(request: StreamRequest): WorkloadPlan {
+  /** Returns the plan of a stream processor. @throws if Spark does not support the declaration @internal */
+  public _plan(request: StreamRequest): WorkloadPlan {
     const plan = this.withPython(request, streamPlan(request, this.application), false);
     checkQueryNames(request.path, plan);
     return plan;

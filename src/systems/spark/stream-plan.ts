@@ -9,7 +9,8 @@ import { storeExample } from '../../core/guarantees/store-example';
 import { ComponentKind, Failure, GroupPlan, LossEffect, Takeover, UpdateStrategy, WorkloadPlan } from '../../core/plan';
 import { checkPodsProp } from '../../core/props/pod';
 import { storeMount } from '../../core/store/store-mounts';
-import { StreamProcessorProps, StreamRequest } from '../../workloads/stream';
+import { StreamProcessorProps } from '../../workloads/stream';
+import { StreamRequest } from '../../workloads/stream/stream-application';
 
 /** Platforms that delete the Node object of a machine that is gone. */
 const PLATFORMS_DELETING_LOST_NODES = ['aks', 'eks', 'gke'];

@@ -7,9 +7,9 @@ import { MetricsRequest } from '../../core/metrics/metrics';
 import { warnOfMissingDashboard } from '../../core/metrics/panels';
 import { AlertPlan, AlertSeverity, MonitoringPlan } from '../../core/plan';
 import { starterName } from '../../render/builtin/names';
-import { BatchRequest } from '../../workloads/batch';
-import { StreamRequest } from '../../workloads/stream';
+import { BatchRequest } from '../../workloads/batch/batch-application';
 import { crashLoopingAlert, laggingAlert, stuckPodsQuery } from '../../workloads/stream/alerts';
+import { StreamRequest } from '../../workloads/stream/stream-application';
 
 /*
  * The metrics and alerts of Spark. The alerts read the driver's PrometheusServlet

@@ -121,7 +121,7 @@ export class ValkeyCluster extends DataCluster implements IValkeyCluster {
     });
     const owner = { name: this.clusterName, namespaceName: this.namespaceName };
     const replicated = props.replicas > 1;
-    const { plan } = this;
+    const plan = this._plan;
     const { script, proxy } = resolveValkeyImages(this.node.path, props, this._imageRegistry);
     const plainPorts = props.acceptsPlaintext ? [replicated ? PLAIN_PROXY_PORT : PLAIN_SERVER_PORT] : [];
     const libraryUsers = [...(props.metrics ? [EXPORTER_USER] : []), ...(props.backup ? backupLogins(props) : [])];
@@ -181,7 +181,7 @@ export class ValkeyCluster extends DataCluster implements IValkeyCluster {
         change: 'write acceptsPlaintext: true, or use host',
       });
     }
-    return dnsName(this.plan.site, `${this.clusterName}-${PLAIN}.${this.namespaceName}.svc`);
+    return dnsName(this._plan.site, `${this.clusterName}-${PLAIN}.${this.namespaceName}.svc`);
   }
 
   /**

@@ -119,6 +119,7 @@ export interface IBatchApplication {
   /**
    * Returns the plan for a declaration.
    * @throws if the system does not support the declaration
+   * @internal
    */
-  planBatch(request: BatchRequest): WorkloadPlan;
+  _planBatch(request: BatchRequest): WorkloadPlan;
 }

@@ -1,13 +1,13 @@
 import { ApiObject, App } from 'cdk8s';
 import { INetworkPolicyPeer, IPodSelector, NetworkPolicyPeerConfig, PodSelectorConfig } from 'cdk8s-plus-27';
 import { Construct } from 'constructs';
-import { resolveBatchAfter, checkPlanHonoursAfter } from './after';
+import { resolveBatchAfter } from './after';
 import { BatchJobProps } from './batch-job-props';
 import { batchDeclaration } from './conflicts';
 import { resolveBatchJobName, resolveBatchRequest } from './request';
 import { connectFlows, mergeConnections } from '../../core/flow/connect';
 import { declareRisks } from '../../core/guarantees/named-violations';
-import { Delivery, MechanismPlan, SitePlan, WorkloadPlan } from '../../core/plan';
+import { Delivery, SitePlan, WorkloadPlan } from '../../core/plan';
 import { withoutUndefined } from '../../core/plan/absent';
 import { resolveSite } from '../../core/platform/construct-site';
 import { withPlatformDefaults } from '../../core/platform/defaults';
@@ -99,8 +99,7 @@ export class BatchJob extends Construct implements IPodSelector, INetworkPolicyP
       },
       props,
     );
-    const plan = application.planBatch(request);
-    checkPlanHonoursAfter(request, plan);
+    const plan = application._planBatch(request);
     const declaration = batchDeclaration(request, plan);
     this.workload = new PlannedWorkload(
       this,
@@ -121,14 +120,9 @@ export class BatchJob extends Construct implements IPodSelector, INetworkPolicyP
     }
   }
 
-  /** The plan of the job as plain data. */
-  public get plan(): WorkloadPlan {
+  /** The plan of the job as plain data. @internal */
+  public get _plan(): WorkloadPlan {
     return this.workload.plan;
-  }
-
-  /** The operator or the built-in objects that run the job, with their operations and how far these are automated. */
-  public get mechanism(): MechanismPlan {
-    return this.workload.mechanism;
   }
 
   /**

@@ -1,3 +1,3 @@
-export * from './batch-application';
+export type { IBatchApplication } from './batch-application';
 export * from './batch-job';
 export * from './batch-job-props';

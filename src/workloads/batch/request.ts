@@ -58,7 +58,7 @@ export function resolveBatchRequest(context: RequestContext, props: BatchJobProp
     }),
     delivery,
     suspended,
-    ...(metrics && { metrics: metrics.toRequest() }),
+    ...(metrics && { metrics: metrics._toRequest() }),
     ...(props.pods && { pods: checkPodsProp(path, props.pods) }),
     acceptedRisks: resolveAcceptedRisks(props.acceptedRisks),
   };

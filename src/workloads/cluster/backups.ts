@@ -48,7 +48,7 @@ export function backupBytesPerSecond(path: string, { speed }: DeclaredBackup): n
  * for a full volume.
  */
 export function fullCopyBackupPlan({ path, guarantees, storage }: PlanRequest, options: DeclaredBackup): BackupPlan {
-  const store = options.store.toRequest().objects!;
+  const store = options.store._toRequest().objects!;
   const copySeconds = Math.ceil(storage.bytes / backupBytesPerSecond(path, options));
   // A copy has the data of its start, and can only be restored after its end.
   const maxIntervalSeconds = (guarantees.recoveryPointSeconds ?? Infinity) - copySeconds;
@@ -86,7 +86,7 @@ export function restorePlan({ path }: PlanRequest, { store, clusterName, before 
       change: utcTimeRemedy(before),
     });
   }
-  return { store: store.toRequest().objects!, source: clusterName, ...(before && { before }) };
+  return { store: store._toRequest().objects!, source: clusterName, ...(before && { before }) };
 }
 
 /**

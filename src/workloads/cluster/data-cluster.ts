@@ -38,7 +38,6 @@ import {
   ConflictPlan,
   ContentPlan,
   Failure,
-  MechanismPlan,
   PrincipalPlan,
   SecretMountPlan,
   SitePlan,
@@ -107,7 +106,7 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
     });
     this._imageRegistry = props.imageRegistry;
     const renderer = chooseRenderer(path, props, this.namespaceName, site);
-    const metrics = props.metrics?.toRequest();
+    const metrics = props.metrics?._toRequest();
     const { secretSync } = props;
     const scriptImage = replaceImage(site.images ?? {}, imageName(IMAGES.bash, props.imageRegistry));
     this.credentialSources = { secretNames: certificates._secrets, secretSync, scriptImage };
@@ -116,7 +115,7 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
       name: this.clusterName,
       namespaceName: this.namespaceName,
       replicas: checkWholeNumber(path, 'replicas', props.replicas, 1, 3),
-      storage: storageOf(path, props.storage.toRequest()),
+      storage: storageOf(path, props.storage._toRequest()),
       resources: resolveResources(path, props.resources),
       guarantees: resolveGuarantees(effectiveGuarantees(props)),
       site: withResolvedTokens(this, site), // engines sort the zones
@@ -184,8 +183,8 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
     }
   }
 
-  /** The plan of the cluster as plain data, including its tasks. */
-  public get plan(): WorkloadPlan {
+  /** The plan of the cluster as plain data, including its tasks. @internal */
+  public get _plan(): WorkloadPlan {
     return { ...this.workload.plan, certificates: [...this.basePlan.certificates, ...this.lateCertificates] };
   }
 
@@ -205,14 +204,6 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
       });
     }
     return (this.caSecret ??= this.provideCaSecret());
-  }
-
-  /**
-   * The operator or the built-in objects that run the cluster, with the supported operations and how far they are
-   * automated.
-   */
-  public get mechanism(): MechanismPlan {
-    return this.workload.mechanism;
   }
 
   /**

@@ -60,8 +60,8 @@ export class DataStorage {
 
   private constructor(private readonly request: StorageRequest) {}
 
-  /** Returns the storage as plain data, for engines. */
-  public toRequest(): StorageRequest {
+  /** Returns the storage as plain data, for engines. @internal */
+  public _toRequest(): StorageRequest {
     return this.request;
   }
 }

@@ -52,7 +52,7 @@ export function developmentResources(given: ContainerResources | undefined, size
  * has the system's default, so that clients get the same settings as in production.
  */
 function developmentGuarantees(given: Guarantees | undefined, storage: DataStorage): Guarantees {
-  const isDisposable = storage.toRequest().retain === false;
+  const isDisposable = storage._toRequest().retain === false;
   return {
     survives: Failure.NONE,
     servesDuringMaintenance: false,

@@ -37,7 +37,7 @@ export function withDrill(
       change: 'remove check, to test only that the backup has data',
     });
   }
-  const { persistent, bytes, storageClass } = options.storage === undefined ? storage : options.storage.toRequest();
+  const { persistent, bytes, storageClass } = options.storage === undefined ? storage : options.storage._toRequest();
   if (!(bytes >= MIB)) {
     refuse({
       path,
@@ -51,9 +51,9 @@ export function withDrill(
     ...backup,
     drill: {
       schedule,
-      store: options.store === undefined ? backup.store : options.store.toRequest().objects!,
+      store: options.store === undefined ? backup.store : options.store._toRequest().objects!,
       check,
-      volume: { name: DRILL_TASK, path: '/drill', persistent: persistent, bytes, storageClass },
+      volume: { name: DRILL_TASK, path: '/drill', persistent, bytes, storageClass },
       // A slow restore should end and report its duration.
       deadlineSeconds: Math.max(4 * HOUR, 4 * backup.restoresSeconds),
     },

@@ -12,6 +12,7 @@ import { podTemplatesIn } from '../../core/manifests/pod-specs';
 import { at } from '../../core/manifests/value';
 import { globMatcher } from '../../core/props/glob';
 import { formatValue } from '../../core/props/values';
+import { PlannedWorkload } from '../../render/planned-workload';
 
 /** The call that a message is about. */
 export type CallSite = Pick<InvalidValue, 'path' | 'what'>;
@@ -82,7 +83,7 @@ function registerGrantee(grantee: Grantee): Grantee {
  * check, so changing them would bypass the rules.
  */
 export function belongsToLibrary(object: ApiObject): boolean {
-  return object.node.scopes.some((scope) => 'mechanism' in scope);
+  return object.node.scopes.some(PlannedWorkload.findFor);
 }
 
 /** Whether an object has pods that a grant may change. */

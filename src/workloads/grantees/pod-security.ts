@@ -6,6 +6,7 @@ import { changePodTemplates } from './pod-templates';
 import { refuse } from '../../core/guarantees/message';
 import type * as k8s from '../../core/manifests/k8s';
 import { asItems, sortedKeys } from '../../core/manifests/value';
+import { PlannedWorkload } from '../../render/planned-workload';
 
 /**
  * The Pod Security Standards for your own workloads. The pods of this library's clusters and jobs need no call.
@@ -37,7 +38,7 @@ function objectsWithPods(construct: IConstruct): ApiObject[] {
   if (Chart.isChart(construct) || App.of(construct) === construct) refuseWithoutPods('a whole chart or app');
   // cdk8s-plus can't write a workload that has no container yet.
   if (isPlusWorkload(construct)) return [ApiObject.of(construct)];
-  if ('mechanism' in construct) {
+  if (PlannedWorkload.findFor(construct)) {
     refuse({
       path: construct.node.path,
       what: 'PodSecurity.restrict',

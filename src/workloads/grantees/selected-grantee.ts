@@ -4,6 +4,7 @@ import { Construct, IConstruct } from 'constructs';
 import { Grantee, GranteeContainer } from './grantee';
 import { InvalidValue, refuse } from '../../core/guarantees/message';
 import { chartNamespace } from '../../core/props/construct';
+import { PlannedWorkload } from '../../render/planned-workload';
 
 type CallSite = Pick<InvalidValue, 'path' | 'what'>;
 
@@ -11,7 +12,11 @@ type CallSite = Pick<InvalidValue, 'path' | 'what'>;
  * Whether a construct is `Pods` of any cdk8s-plus version. The clusters and jobs of this library select their pods too.
  */
 export function isPodSelection(construct: IConstruct): construct is IPodSelector {
-  return 'toPodSelectorConfig' in construct && 'toNetworkPolicyPeerConfig' in construct && !('mechanism' in construct);
+  return (
+    'toPodSelectorConfig' in construct &&
+    'toNetworkPolicyPeerConfig' in construct &&
+    !PlannedWorkload.findFor(construct)
+  );
 }
 
 /**

@@ -320,8 +320,8 @@ export class ObjectStore implements IStore, ISource, ISink {
     return [this.objects.bucket, this.objects.path].filter((part) => part !== '').join('/');
   }
 
-  /** Returns the store as plain data. */
-  public toRequest(): StoreRequest {
+  /** Returns the store as plain data. @internal */
+  public _toRequest(): StoreRequest {
     return { objects: this.objects };
   }
 
@@ -353,12 +353,12 @@ export class ObjectStore implements IStore, ISource, ISink {
 
   /** @internal */
   public _connectSource(): FlowConnection {
-    return storeSource(this.flowName, this.toRequest());
+    return storeSource(this.flowName, this._toRequest());
   }
 
   /** @internal */
   public _connectSink(client: FlowClient, use?: SinkUse): FlowConnection {
-    return storeSink(this.flowName, this.toRequest(), client, use);
+    return storeSink(this.flowName, this._toRequest(), client, use);
   }
 }
 

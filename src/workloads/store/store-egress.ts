@@ -15,7 +15,7 @@ import { toKubeLabelSelector } from '../grantees/label-selector';
  */
 export function allowEgressToStore(grantee: Grantee, store: ObjectStoreRequest): void {
   const { construct, chart, namespaceName } = grantee;
-  const declared = Platform._appliedTo(construct)?.toSite().egress;
+  const declared = Platform._appliedTo(construct)?._toSite().egress;
   if (!declared || namespaceName === undefined) return;
   const egress = withResolvedTokens(construct, declared);
   const spec: k8s.NetworkPolicy['spec'] = {

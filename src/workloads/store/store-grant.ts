@@ -61,7 +61,7 @@ export function grantStore(
     const call = { path, what: `grant(${grantee.construct.node.path})` };
     const store = withResolvedTokens(grantee.construct, declared);
     checkGrantRisks(call, store, risks);
-    const site = Platform.of(grantee.construct).toSite();
+    const site = Platform.of(grantee.construct)._toSite();
     const scriptImage = replaceImage(site.images ?? {}, imageName(IMAGES.bash, site.imageRegistry));
     const { secretVariables, identity } = resolveStoreCredentials(path, site, [store]);
     const keys = Object.fromEntries(secretVariables.map(({ name, ...source }) => [name, source]));

@@ -9,8 +9,6 @@ import { AlertPlan, AlertSeverity } from '../../core/plan';
 /** An alert to which the system adds the address of its runbook. */
 export type StreamAlert = Omit<AlertPlan, 'runbook'>;
 
-export const LAGGING_ALERT_NAME = 'StreamLagging';
-
 const MINUTE = 60;
 /** A range of this length has at least two scrapes. */
 const MIN_RANGE_SECONDS = 150;
@@ -21,7 +19,7 @@ const MIN_RANGE_SECONDS = 150;
  */
 export function laggingAlert(maxLagSeconds: number, conditions: string[]): StreamAlert {
   return {
-    name: LAGGING_ALERT_NAME,
+    name: 'StreamLagging',
     rule: Rule.AVAILABILITY_PAUSE.id,
     severity: AlertSeverity.CRITICAL,
     expression: conditions.join(' or '),

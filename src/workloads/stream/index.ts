@@ -1,5 +1,6 @@
-export * from './savepoint';
-export * from './stream-application';
+export { Savepoint } from './savepoint';
+export type { SavepointOptions } from './savepoint';
+export type { IStreamApplication } from './stream-application';
 export type { StreamGuarantees } from './stream-guarantees';
 export * from './stream-processor';
 export * from './stream-processor-props';

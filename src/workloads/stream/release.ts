@@ -1,9 +1,7 @@
 import { parseReleaseNumber, compareReleases } from './release-number';
 import { SavepointRequest } from './savepoint';
-import { StreamRequest } from './stream-application';
 import { StreamProcessorProps } from './stream-processor-props';
 import { refuse } from '../../core/guarantees/message';
-import { WorkloadPlan } from '../../core/plan';
 
 /** Returns the checked `release`. @throws if the other props contradict it */
 export function resolveStreamRelease(
@@ -75,15 +73,4 @@ function checkRollback(
       change: `raise release above ${faultyRelease}, because a rollback is a new release`,
     });
   }
-}
-
-/** @throws if the application has ignored `release` */
-export function checkReleaseIsUsed({ path, release }: StreamRequest, plan: WorkloadPlan): void {
-  if (release === undefined || plan.components.some(({ run }) => run !== undefined)) return;
-  refuse({
-    path,
-    what: 'release',
-    problem: `the application for ${plan.system} starts no new run for a release`,
-    change: 'remove release, or let plan() of the application derive run of a component from request.release',
-  });
 }

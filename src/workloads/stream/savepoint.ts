@@ -122,8 +122,8 @@ export class Savepoint {
 
   private constructor(private readonly request: SavepointRequest) {}
 
-  /** Returns the savepoint as plain data. */
-  public toRequest(): SavepointRequest {
+  /** Returns the savepoint as plain data. @internal */
+  public _toRequest(): SavepointRequest {
     return this.request;
   }
 }

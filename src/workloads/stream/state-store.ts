@@ -6,7 +6,7 @@ import { IStore, StoreRequest } from '../../core/store';
  * absolute paths.
  */
 export function resolveStateStore(path: string, state: IStore): StoreRequest {
-  const store = state.toRequest();
+  const store = state._toRequest();
   if (store.volume?.mountAt === undefined) return store;
   const { mountAt, ...volume } = store.volume;
   warn('stream/state-mount-ignored', {

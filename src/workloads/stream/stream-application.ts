@@ -125,8 +125,9 @@ export interface IStreamApplication {
   /**
    * Returns the plan for a declaration.
    * @throws if the system does not support the declaration
+   * @internal
    */
-  plan(request: StreamRequest): WorkloadPlan;
+  _plan(request: StreamRequest): WorkloadPlan;
   /**
    * Refuses props that the system does not support, and returns how the system uses its sources and sinks. The
    * processor calls it before it checks the props and connects the flows.

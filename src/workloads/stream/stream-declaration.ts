@@ -18,11 +18,10 @@ export function streamDeclaration(
     request,
     plan: (edited) => {
       const guarantees = withDefaultDelivery(edited.guarantees, edited.state !== undefined);
-      return withPodsOnOneNode(application.plan(withDefaultSinkUse({ ...edited, guarantees }, unwrapped)));
+      return withPodsOnOneNode(application._plan(withDefaultSinkUse({ ...edited, guarantees }, unwrapped)));
     },
     guarantees: ['survives', 'servesDuringMaintenance', 'delivery', 'recoveryPoint'],
     props: request.flows.filter(mayHaveTransactions).map(transactionEdits),
-    hasOwnPlan: !('_isOfLibrary' in application),
   };
 }
 

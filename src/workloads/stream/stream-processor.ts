@@ -3,9 +3,9 @@ import { INetworkPolicyPeer, IPodSelector, NetworkPolicyPeerConfig, PodSelectorC
 import { Construct } from 'constructs';
 import { connectStreamFlows } from './connections';
 import { checkGroupIsNotShared } from './consumer-groups';
-import { checkLagAlert, resolveMaxLag } from './max-lag';
+import { resolveMaxLag } from './max-lag';
 import { withPodsOnOneNode } from './one-node';
-import { checkReleaseIsUsed, resolveStreamRelease } from './release';
+import { resolveStreamRelease } from './release';
 import { resolveStateStore } from './state-store';
 import { IStreamApplication, StreamRequest } from './stream-application';
 import { streamDeclaration } from './stream-declaration';
@@ -16,7 +16,7 @@ import { FlowClient, FlowOptions } from '../../core/flow/flow-client';
 import { refuse } from '../../core/guarantees/message';
 import { declareRisks } from '../../core/guarantees/named-violations';
 import { storeExample } from '../../core/guarantees/store-example';
-import { Automation, Delivery, MechanismPlan, GuaranteeFacts, SitePlan, WorkloadPlan } from '../../core/plan';
+import { Automation, Delivery, GuaranteeFacts, SitePlan, WorkloadPlan } from '../../core/plan';
 import { resolveSite } from '../../core/platform/construct-site';
 import { withPlatformDefaults } from '../../core/platform/defaults';
 import { resolveAcceptedRisks, requireChartNamespace, resolveConstructName } from '../../core/props/construct';
@@ -67,9 +67,7 @@ export class StreamProcessor extends Construct implements IPodSelector, INetwork
       whenPlanned: grantee.whenPlanned,
     });
     const request = withResolvedTokens(this, declared);
-    const plan = withSuspension(request, withPodsOnOneNode(this.application.plan(request)));
-    checkLagAlert(request, plan);
-    checkReleaseIsUsed(request, plan);
+    const plan = withSuspension(request, withPodsOnOneNode(this.application._plan(request)));
     checkGroupIsNotShared(this, request, flowOptions);
     const naming = {
       prop: `processorName '${this.processorName}'`,
@@ -81,7 +79,7 @@ export class StreamProcessor extends Construct implements IPodSelector, INetwork
     recordBuckets(grantee, request.stores);
     if (request.state) recordBuckets(grantee, [{ store: request.state, written: true }]);
     if (props.decision !== undefined) {
-      const autoscales = this.mechanism.operations.some(
+      const autoscales = this.workload.mechanism.operations.some(
         ({ name, automation }) => name === 'autoscaling' && automation === Automation.AUTOMATIC,
       );
       declareDecision(this, props.decision, {
@@ -93,16 +91,9 @@ export class StreamProcessor extends Construct implements IPodSelector, INetwork
     }
   }
 
-  /** The plan of the processor as plain data. */
-  public get plan(): WorkloadPlan {
+  /** The plan of the processor as plain data. @internal */
+  public get _plan(): WorkloadPlan {
     return this.workload.plan;
-  }
-
-  /**
-   * The operator or the built-in objects that run the processor, with their operations and how far these are automated.
-   */
-  public get mechanism(): MechanismPlan {
-    return this.workload.mechanism;
   }
 
   /**
@@ -138,8 +129,8 @@ export class StreamProcessor extends Construct implements IPodSelector, INetwork
   ): StreamRequest {
     const { upgrade, restoreFrom, metrics } = props;
     const state = props.state && resolveStateStore(path, props.state);
-    const stopSavepoint = upgrade?.toRequest();
-    const startSavepoint = restoreFrom?.toRequest();
+    const stopSavepoint = upgrade?._toRequest();
+    const startSavepoint = restoreFrom?._toRequest();
     if (stopSavepoint?.path !== undefined) {
       refuse({
         path,
@@ -199,7 +190,7 @@ export class StreamProcessor extends Construct implements IPodSelector, INetwork
       ...(props.pods && { pods: props.pods }),
       imageRegistry: checkImageRegistry(path, props.imageRegistry),
       ...(metrics && {
-        metrics: metrics.toRequest(),
+        metrics: metrics._toRequest(),
       }),
       ...resolveMaxLag(path, props),
       acceptedRisks: resolveAcceptedRisks(props.acceptedRisks),

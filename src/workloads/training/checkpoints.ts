@@ -98,7 +98,7 @@ export class Checkpoints {
   private readonly request: CheckpointRequest;
 
   private constructor(path: string, store: IStore, options: CheckpointOptions) {
-    const declared = store.toRequest();
+    const declared = store._toRequest();
     this.request = {
       store: withMountPath(path, declared, checkMountAt(path, options.mountAt)),
       everySeconds: resolveSeconds(path, 'every', options.every),

@@ -47,35 +47,31 @@ export function withEntryPoint(
   props: TrainingJobProps,
 ): ComponentPlan {
   const { path, args } = request;
-  if (args === undefined) return withAppendedArgs(request, component, props.args?.length ?? 0);
+  if (args === undefined) return withAppendedArgs(component, props.args?.length ?? 0);
   const scriptNeed = findScriptNeed(request, component, props);
   if (scriptNeed) checkScriptsCanRun(path, props, scriptNeed);
   const { command: _, copiedVariables: __, ranks, job, ...rest } = component;
   return {
     ...rest,
-    args: args,
+    args,
     ranks: ranks && { ...ranks, startSeconds: undefined },
     job: job && { ...job, zeroWhenStopped: false },
   };
 }
 
 /** Moves the last words of the command back into the arguments. */
-function withAppendedArgs(request: TrainingRequest, component: ComponentPlan, count: number): ComponentPlan {
+function withAppendedArgs(component: ComponentPlan, count: number): ComponentPlan {
   const { command = [] } = component;
-  // A custom framework may have changed the command.
-  if (count === 0 || command.length !== request.command.length) return { ...component, userWords: command.length };
+  if (count === 0) return { ...component, userWords: command.length };
   const [words, args] = [command.slice(0, -count), command.slice(-count)];
   return { ...component, command: words, userWords: words.length, args };
 }
 
 function findScriptNeed(
   { oneTemplate }: TrainingRequest,
-  { command = [], job, ranks, replicas, sweep }: ComponentPlan,
+  { job, ranks, replicas, sweep }: ComponentPlan,
   { startDeadline }: TrainingJobProps,
 ): ScriptNeed | undefined {
-  if (command.length > 0) {
-    return { what: 'framework', purpose: `starts ${command[0]}`, alternative: 'use another framework' };
-  }
   if (ranks && ranks.roles.length > 1 && oneTemplate) {
     const alternative = 'write operator: JobSetController.existing({ ... })';
     return { what: 'framework', purpose: 'sets the variables of each role', alternative };

@@ -63,9 +63,9 @@ export function resolveRunFolders(
   const checkpoints: CheckpointRequest | undefined = props.checkpoints?._toRequest();
   const own = {
     checkpoints: checkpoints && written('checkpoints', checkpoints.store, continues, checkpoints.localCopy),
-    output: props.output && written('output', props.output.toRequest(), run),
+    output: props.output && written('output', props.output._toRequest(), run),
     data: (props.data ?? []).map((set) => dataFolder(path, set, localCopy)),
-    cache: props.cache && cacheFolder(path, workName, props.cache.toRequest()),
+    cache: props.cache && cacheFolder(path, workName, props.cache._toRequest()),
   };
   checkDataNames(
     path,
@@ -112,7 +112,7 @@ function earlierFolder({ location, folder }: RunFolder, own: RunFolder[], localC
 function dataFolder(path: string, set: DataSet, defaultLocalCopy?: boolean): [string, RunFolder] {
   const { name, folder, localCopy = defaultLocalCopy } = set;
   checkNamePart(path, 'data.name', name, 'images');
-  const store = set.store.toRequest();
+  const store = set.store._toRequest();
   if (store.volume && store.volume.claimName === undefined) {
     refuse({
       path,

@@ -151,6 +151,7 @@ export interface ITrainingFramework {
   /**
    * Returns the plan for a declaration.
    * @throws if the framework does not support the declaration
+   * @internal
    */
-  plan(request: TrainingRequest): WorkloadPlan;
+  _plan(request: TrainingRequest): WorkloadPlan;
 }

@@ -3,7 +3,7 @@ export type { AcceleratorOptions, TpuOptions } from './accelerator';
 export { Checkpoints } from './checkpoints';
 export type { CheckpointOptions, CreatedCheckpointOptions } from './checkpoints';
 export * from './data-set';
-export * from './framework';
+export type { ITrainingFramework } from './framework';
 export * from './network';
 export * from './sweep';
 export * from './training-job';

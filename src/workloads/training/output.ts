@@ -13,7 +13,7 @@ class OutputStore implements IStore {
     private readonly output: RunFolder,
   ) {}
 
-  public toRequest(): StoreRequest {
+  public _toRequest(): StoreRequest {
     const { store, newClaimName } = this.output.location;
     if (!store.volume) return store;
     const { claimName = newClaimName, access, mountAt } = store.volume;
@@ -40,7 +40,7 @@ export function checkDataFromOtherJobs(reader: Construct, data: DataSet[], await
     if (!(store instanceof OutputStore)) continue;
     const { writer } = store;
     const location = { path: reader.node.path, what: `data.${name}` };
-    if (store.toRequest().volume && requireChartNamespace(writer) !== requireChartNamespace(reader)) {
+    if (store._toRequest().volume && requireChartNamespace(writer) !== requireChartNamespace(reader)) {
       refuse({
         ...location,
         problem: `${writer.node.path} writes it to a PVC in the namespace ${requireChartNamespace(writer)}, which pods in ${requireChartNamespace(reader)} can't mount`,

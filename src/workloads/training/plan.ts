@@ -42,7 +42,7 @@ export function trainingPlan(
   { workName, files, folders, earlier }: PlanContext,
 ): WorkloadPlan {
   const { path, site } = request;
-  const frameworkPlan = framework.plan(request);
+  const frameworkPlan = framework._plan(request);
   const [first, ...others] = frameworkPlan.components;
   checkStartDeadline(path, first, props);
   const trials = props.sweep === undefined ? first : withSweep(request, first, props.sweep);

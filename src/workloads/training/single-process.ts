@@ -23,7 +23,7 @@ function isDataProcessingStep({ checkpoints, accelerators, output }: TrainingJob
 export class SingleProcess implements ITrainingFramework {
   constructor(private readonly props: TrainingJobProps) {}
 
-  public plan(request: TrainingRequest): WorkloadPlan {
+  public _plan(request: TrainingRequest): WorkloadPlan {
     const plan = gangPlan(request, {
       system: SINGLE_PROCESS,
       component: 'node',

@@ -30,7 +30,7 @@ export function withStallAndEvictionLimits(
   };
 }
 
-function stallPlan(request: TrainingRequest, { ranks, livenessProbe }: ComponentPlan, seconds: number): StallPlan {
+function stallPlan(request: TrainingRequest, { ranks }: ComponentPlan, seconds: number): StallPlan {
   const {
     path,
     shell,
@@ -46,8 +46,6 @@ function stallPlan(request: TrainingRequest, { ranks, livenessProbe }: Component
       change: 'add sh to the image and remove shell',
     });
   }
-  if (livenessProbe)
-    refuse({ path, what, problem: 'the framework has its own liveness probe', change: 'remove stalledAfter' });
   if (seconds <= stopSeconds) {
     refuse({
       path,

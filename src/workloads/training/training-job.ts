@@ -19,7 +19,7 @@ import { TrainingJobProps } from './training-props';
 import { checkReferences } from './variable-references';
 import { checkScriptExists } from './working-files';
 import { declareRisks } from '../../core/guarantees/named-violations';
-import { MechanismPlan, SitePlan, WorkloadPlan } from '../../core/plan';
+import { SitePlan, WorkloadPlan } from '../../core/plan';
 import { resolveSite } from '../../core/platform/construct-site';
 import { withPlatformDefaults } from '../../core/platform/defaults';
 import { requireChartNamespace, resolveConstructName } from '../../core/props/construct';
@@ -123,8 +123,8 @@ export class TrainingJob extends Construct implements IPodSelector, INetworkPoli
     }
   }
 
-  /** The plan of the job as plain data. */
-  public get plan(): WorkloadPlan {
+  /** The plan of the job as plain data. @internal */
+  public get _plan(): WorkloadPlan {
     return this.workload.plan;
   }
 
@@ -134,11 +134,6 @@ export class TrainingJob extends Construct implements IPodSelector, INetworkPoli
    */
   public get summary(): string {
     return `${this.node.path}: ${describeLostNodeCost(this.asEarlierJob.plan)}`;
-  }
-
-  /** The operator or the built-in objects that run the job, with their operations and how far these are automated. */
-  public get mechanism(): MechanismPlan {
-    return this.workload.mechanism;
   }
 
   /**

@@ -45,7 +45,7 @@ interface JobQueries {
 
 /** Returns the plan with the port, the alerts and the dashboard for the trainer's metrics. */
 export function withTrainingMetrics(path: string, plan: WorkloadPlan, declared: Metrics): WorkloadPlan {
-  const { image, scrape, collectorNamespace, dashboard, runbooks = RUNBOOKS } = declared.toRequest();
+  const { image, scrape, collectorNamespace, dashboard, runbooks = RUNBOOKS } = declared._toRequest();
   if (image !== undefined) {
     refuse({
       path,

@@ -21,6 +21,7 @@ import {
 } from '../../../src';
 import { decide } from '../../../src/cli/decide/decision';
 import { findSystemByName } from '../../../src/cli/decide/systems';
+import { PlannedWorkload } from '../../../src/render/planned-workload';
 import { CHECKED_ON } from '../../../src/support/decide/projects';
 
 const storage = DataStorage.persistent(Size.gibibytes(10));
@@ -135,7 +136,7 @@ describe.each(WAYS)('%s on %s', (id, way, declare) => {
 
   test('decide uses the rows that the construct returns as its mechanism', () => {
     const answers = [...GRID].reverse().find((one) => one.recoveryPoint === Infinity && judged(one).gaps.length === 0)!;
-    const { operations } = (declared(declare, answers) as DataCluster).mechanism;
+    const { operations } = PlannedWorkload.findFor(declared(declare, answers) as DataCluster)!.mechanism;
     // decide assumes Strimzi's Drain Cleaner, and names it as a risk
     const rows = (all: typeof operations) => all.filter(({ name }) => way !== 'strimzi' || name !== 'safe drain');
     expect(rows([...judged(answers).operations])).toEqual(rows(operations));

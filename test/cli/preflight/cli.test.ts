@@ -433,7 +433,7 @@ test.each<[string, Fields, string]>([
     expect(out).toContain(start);
     const app = new App();
     new Function('Platform', 'app', out)(Platform, app);
-    expect(Platform.of(new Chart(app, 'shop')).toSite().storageClass).toBe('disks');
+    expect(Platform.of(new Chart(app, 'shop'))._toSite().storageClass).toBe('disks');
   },
 );
 

@@ -4,7 +4,7 @@ import { Metrics, Scrape } from '../../../src';
 const image = 'registry.example.com/jmx-exporter-agent:1.6.0';
 
 test('by default, there is a PodMonitor for the namespace monitoring and no dashboard, and the jar is in the root folder of the image', () => {
-  expect(Metrics.jmxExporter({ image }).toRequest()).toEqual({
+  expect(Metrics.jmxExporter({ image })._toRequest()).toEqual({
     image,
     jarPath: '/jmx_prometheus_javaagent.jar',
     scrape: { discovery: 'pod-monitor' },
@@ -14,7 +14,7 @@ test('by default, there is a PodMonitor for the namespace monitoring and no dash
 });
 
 test('without an image, the agent comes from the published image of Strimzi', () => {
-  expect(Metrics.jmxExporter().toRequest()).toMatchObject({
+  expect(Metrics.jmxExporter()._toRequest()).toMatchObject({
     image: 'quay.io/strimzi/kafka:1.2.0-kafka-4.3.1',
     jarPath: '/opt/prometheus-jmx-exporter/jmx_prometheus_javaagent-1.6.0.jar',
   });
@@ -30,7 +30,7 @@ test('declared options replace the defaults', () => {
       collectorNamespace: 'watch',
       dashboard: true,
       runbooks: 'https://wiki.example.com/kafka',
-    }).toRequest(),
+    })._toRequest(),
   ).toEqual({
     image,
     jarPath: '/opt/agents/jmx.jar',
@@ -39,7 +39,7 @@ test('declared options replace the defaults', () => {
     dashboard: true,
     runbooks: 'https://wiki.example.com/kafka',
   });
-  expect(Metrics.jmxExporter({ image, scrape: Scrape.annotations() }).toRequest().scrape).toEqual({
+  expect(Metrics.jmxExporter({ image, scrape: Scrape.annotations() })._toRequest().scrape).toEqual({
     discovery: 'annotations',
   });
 });

@@ -31,7 +31,7 @@ test('all platforms take the defaults', () => {
     Platform.aks({ region: 'eastus', ...defaults }),
     Platform.onPrem(defaults),
   ]) {
-    expect(platform.toSite()).toMatchObject(defaults);
+    expect(platform._toSite()).toMatchObject(defaults);
   }
 });
 

@@ -9,7 +9,7 @@ const eks = () =>
 const gke = () => Platform.gke({ region: 'us-central1', zones: ['a', 'b', 'c'], kubernetesVersion: '1.34' });
 
 describe('special nodes', () => {
-  const resources = (platform: Platform) => platform.toSite().accelerators?.map(({ resource }) => resource);
+  const resources = (platform: Platform) => platform._toSite().accelerators?.map(({ resource }) => resource);
 
   test('each platform has a list of its accelerators, and an unknown platform has none', () => {
     expect(resources(aks())).toEqual(['nvidia.com/gpu', 'amd.com/gpu']);
@@ -21,34 +21,34 @@ describe('special nodes', () => {
 
   test('spot nodes are selected by the labels of the platform, or by spotLabels', () => {
     const karpenter = { 'karpenter.sh/capacity-type': 'spot' };
-    expect(aks().toSite().interruptible).toMatchObject({
+    expect(aks()._toSite().interruptible).toMatchObject({
       labels: { 'kubernetes.azure.com/priority': 'spot' },
       taints: [{ key: 'kubernetes.azure.com/scalesetpriority', value: 'spot', effect: 'NoSchedule' }],
     });
-    expect(gke().toSite().interruptible?.labels).toEqual({ 'cloud.google.com/gke-spot': 'true' });
-    expect(eks().toSite().interruptible?.labels).toEqual({ 'eks.amazonaws.com/capacityType': 'SPOT' });
+    expect(gke()._toSite().interruptible?.labels).toEqual({ 'cloud.google.com/gke-spot': 'true' });
+    expect(eks()._toSite().interruptible?.labels).toEqual({ 'eks.amazonaws.com/capacityType': 'SPOT' });
     expect(
-      Platform.eks({ region: 'us-east-1', storageClass: 'gp3', spotLabels: karpenter }).toSite().interruptible?.labels,
+      Platform.eks({ region: 'us-east-1', storageClass: 'gp3', spotLabels: karpenter })._toSite().interruptible?.labels,
     ).toEqual(karpenter);
-    expect(Platform.onPrem().toSite().interruptible).toBeUndefined();
-    expect([aks(), gke(), eks()].map((platform) => platform.toSite().interruptible?.noticeSeconds)).toEqual([
+    expect(Platform.onPrem()._toSite().interruptible).toBeUndefined();
+    expect([aks(), gke(), eks()].map((platform) => platform._toSite().interruptible?.noticeSeconds)).toEqual([
       30, 15, 120,
     ]);
     const told = Platform.onPrem({ spotLabels: karpenter, spotNotice: Duration.seconds(90) });
-    expect(told.toSite().interruptible).toEqual({ labels: karpenter, noticeSeconds: 90 });
+    expect(told._toSite().interruptible).toEqual({ labels: karpenter, noticeSeconds: 90 });
     expect(() => Platform.onPrem({ spotNotice: Duration.seconds(90) })).toThrow(
       'Platform.onPrem: spotNotice: got 90 seconds, expected spotLabels too, because the platform has no known spot nodes',
     );
     expect(() => Platform.gke({ region: 'us-central1', spotNotice: Duration.seconds(0) })).toThrow(
       'Platform.gke: spotNotice: got 0 seconds, expected a whole number of seconds, at least 1',
     );
-    expect(Platform.onPrem({ spotLabels: karpenter }).toSite().interruptible).toEqual({ labels: karpenter });
+    expect(Platform.onPrem({ spotLabels: karpenter })._toSite().interruptible).toEqual({ labels: karpenter });
   });
 });
 
 describe('the plan of a platform', () => {
   test('AKS: zones consist of the region and a number, and disks are premium', () => {
-    expect(aks().toSite()).toEqual({
+    expect(aks()._toSite()).toEqual({
       platform: 'aks',
       region: 'eastus',
       kubernetesMinor: 34,
@@ -67,7 +67,7 @@ describe('the plan of a platform', () => {
   });
 
   test('EKS: zones consist of the region and a letter, and disks have the declared storage class', () => {
-    expect(eks().toSite()).toMatchObject({
+    expect(eks()._toSite()).toMatchObject({
       platform: 'eks',
       zones: ['us-east-1a', 'us-east-1b', 'us-east-1c'],
       drainSeconds: 600,
@@ -76,7 +76,7 @@ describe('the plan of a platform', () => {
   });
 
   test('GKE: zones consist of the region, a hyphen and a letter, and disks are SSDs', () => {
-    expect(gke().toSite()).toMatchObject({
+    expect(gke()._toSite()).toMatchObject({
       platform: 'gke',
       zones: ['us-central1-a', 'us-central1-b', 'us-central1-c'],
       drainSeconds: 600,
@@ -85,7 +85,7 @@ describe('the plan of a platform', () => {
   });
 
   test('on premises: only the declared values are set', () => {
-    expect(Platform.onPrem().toSite()).toEqual({
+    expect(Platform.onPrem()._toSite()).toEqual({
       platform: 'on-prem',
       kubernetesMinor: 27,
       zones: [],
@@ -103,7 +103,7 @@ describe('the plan of a platform', () => {
         storageClass: 'fast',
         volumesFollowPods: false,
         drainLimit: Duration.minutes(5),
-      }).toSite(),
+      })._toSite(),
     ).toEqual({
       platform: 'on-prem',
       kubernetesMinor: 27,
@@ -119,14 +119,14 @@ describe('the plan of a platform', () => {
   });
 
   test('full zone names give the same result as short ones', () => {
-    expect(Platform.aks({ region: 'eastus', zones: ['eastus-1', '2'] }).toSite().zones).toEqual([
+    expect(Platform.aks({ region: 'eastus', zones: ['eastus-1', '2'] })._toSite().zones).toEqual([
       'eastus-1',
       'eastus-2',
     ]);
     expect(
-      Platform.eks({ region: 'us-east-1', zones: ['us-east-1a', 'b'], storageClass: 'gp3' }).toSite().zones,
+      Platform.eks({ region: 'us-east-1', zones: ['us-east-1a', 'b'], storageClass: 'gp3' })._toSite().zones,
     ).toEqual(['us-east-1a', 'us-east-1b']);
-    expect(Platform.gke({ region: 'us-central1', zones: ['us-central1-a', 'b'] }).toSite().zones).toEqual([
+    expect(Platform.gke({ region: 'us-central1', zones: ['us-central1-a', 'b'] })._toSite().zones).toEqual([
       'us-central1-a',
       'us-central1-b',
     ]);
@@ -138,32 +138,32 @@ describe('the plan of a platform', () => {
         region: 'us-west-2',
         zones: ['a', 'us-west-2-lax-1a', 'us-west-2-wl1-las-wlz-1'],
         storageClass: 'gp3',
-      }).toSite().zones,
+      })._toSite().zones,
     ).toEqual(['us-west-2a', 'us-west-2-lax-1a', 'us-west-2-wl1-las-wlz-1']);
-    expect(Platform.eks({ region: 'us-gov-west-1', zones: ['a'], storageClass: 'gp3' }).toSite().zones).toEqual([
+    expect(Platform.eks({ region: 'us-gov-west-1', zones: ['a'], storageClass: 'gp3' })._toSite().zones).toEqual([
       'us-gov-west-1a',
     ]);
-    expect(Platform.aks({ region: 'uksouth', zones: ['3'] }).toSite().zones).toEqual(['uksouth-3']);
-    expect(Platform.aks({ region: 'westus2', zones: ['1'] }).toSite().zones).toEqual(['westus2-1']);
-    expect(Platform.aks({ region: 'eastus2euap', zones: ['1'] }).toSite().zones).toEqual(['eastus2euap-1']);
-    expect(Platform.gke({ region: 'northamerica-northeast1', zones: ['a'] }).toSite().zones).toEqual([
+    expect(Platform.aks({ region: 'uksouth', zones: ['3'] })._toSite().zones).toEqual(['uksouth-3']);
+    expect(Platform.aks({ region: 'westus2', zones: ['1'] })._toSite().zones).toEqual(['westus2-1']);
+    expect(Platform.aks({ region: 'eastus2euap', zones: ['1'] })._toSite().zones).toEqual(['eastus2euap-1']);
+    expect(Platform.gke({ region: 'northamerica-northeast1', zones: ['a'] })._toSite().zones).toEqual([
       'northamerica-northeast1-a',
     ]);
-    expect(Platform.gke({ region: 'us-central1', zones: ['us-central1-ai1a'] }).toSite().zones).toEqual([
+    expect(Platform.gke({ region: 'us-central1', zones: ['us-central1-ai1a'] })._toSite().zones).toEqual([
       'us-central1-ai1a',
     ]);
   });
 
   test('drainLimit replaces the usual limit of the platform', () => {
     expect(
-      Platform.eks({ region: 'us-east-1', storageClass: 'gp3', drainLimit: Duration.hours(1) }).toSite().drainSeconds,
+      Platform.eks({ region: 'us-east-1', storageClass: 'gp3', drainLimit: Duration.hours(1) })._toSite().drainSeconds,
     ).toBe(3600);
   });
 
   test('a change of the plan does not change the platform', () => {
     const platform = aks();
-    platform.toSite().zones.push('eastus-9');
-    expect(platform.toSite().zones).toHaveLength(3);
+    platform._toSite().zones.push('eastus-9');
+    expect(platform._toSite().zones).toHaveLength(3);
   });
 });
 
@@ -304,7 +304,7 @@ describe('applying a platform', () => {
     aks().applyTo(app);
     const late = new Construct(early, 'late');
     for (const scope of [app, chart, early, late]) {
-      expect(Platform.of(scope).toSite().platform).toBe('aks');
+      expect(Platform.of(scope)._toSite().platform).toBe('aks');
     }
   });
 
@@ -314,18 +314,18 @@ describe('applying a platform', () => {
     const there = new Chart(app, 'there');
     gke().applyTo(there);
     aks().applyTo(app);
-    expect(Platform.of(new Construct(here, 'x')).toSite().platform).toBe('aks');
-    expect(Platform.of(new Construct(there, 'x')).toSite().platform).toBe('gke');
+    expect(Platform.of(new Construct(here, 'x'))._toSite().platform).toBe('aks');
+    expect(Platform.of(new Construct(there, 'x'))._toSite().platform).toBe('gke');
   });
 
   test('does not affect another app in the same process', () => {
     const one = new App();
     aks().applyTo(one);
-    expect(Platform.of(new App()).toSite().platform).toBe('any');
+    expect(Platform.of(new App())._toSite().platform).toBe('any');
   });
 
   test('is optional: the defaults fit any Kubernetes cluster', () => {
-    expect(Platform.of(new App()).toSite()).toEqual({
+    expect(Platform.of(new App())._toSite()).toEqual({
       platform: 'any',
       kubernetesMinor: 27,
       zones: [],
@@ -361,12 +361,12 @@ describe('the same program on another platform', () => {
   }
 
   test('differs only in the zones and the storage class', () => {
-    const onAks = rendered(aks().toSite());
+    const onAks = rendered(aks()._toSite());
     for (const [platform, zones, claims] of [
       [eks(), ['us-east-1a', 'us-east-1b', 'us-east-1c'], 'gp3'],
       [gke(), ['us-central1-a', 'us-central1-b', 'us-central1-c'], 'premium-rwo'],
     ] as const) {
-      expect(rendered(platform.toSite())).toEqual({ ...onAks, zones, claims });
+      expect(rendered(platform._toSite())).toEqual({ ...onAks, zones, claims });
     }
   });
 });

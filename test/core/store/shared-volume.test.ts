@@ -3,14 +3,14 @@ import { ClaimAccess, SharedVolume } from '../../../src';
 import { warningsOf } from '../../workloads/training/declare';
 
 test('an existing volume is for many nodes by default', () => {
-  expect(SharedVolume.existing('datasets').toRequest()).toEqual({
+  expect(SharedVolume.existing('datasets')._toRequest()).toEqual({
     volume: { claimName: 'datasets', access: 'many-nodes' },
   });
-  expect(SharedVolume.existing('disk', { access: ClaimAccess.ONE_NODE }).toRequest().volume?.access).toBe('one-node');
+  expect(SharedVolume.existing('disk', { access: ClaimAccess.ONE_NODE })._toRequest().volume?.access).toBe('one-node');
 });
 
 test('a new volume has a size', () => {
-  expect(SharedVolume.create(Size.gibibytes(2), { storageClass: 'azurefile-csi-premium' }).toRequest()).toEqual({
+  expect(SharedVolume.create(Size.gibibytes(2), { storageClass: 'azurefile-csi-premium' })._toRequest()).toEqual({
     volume: { access: 'many-nodes', bytes: 2 * 2 ** 30, storageClass: 'azurefile-csi-premium' },
   });
 });

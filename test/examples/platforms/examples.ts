@@ -19,10 +19,10 @@ interface Example {
  * once in a test file.
  */
 export function describeExamplesOn(title: string, platform: Platform, tests: (example: Example) => void): void {
-  const { toSite } = Platform.prototype;
-  const { admission, interruptible, steadyNodes, checkSharedVolumes } = platform.toSite();
-  Platform.prototype.toSite = function () {
-    const own = toSite.call(this);
+  const { _toSite } = Platform.prototype;
+  const { admission, interruptible, steadyNodes, checkSharedVolumes } = platform._toSite();
+  Platform.prototype._toSite = function () {
+    const own = _toSite.call(this);
     // The checkpoints of an example are made for the notice of its own cloud.
     const spot = interruptible
       ? { ...interruptible, noticeSeconds: own.interruptible?.noticeSeconds }

@@ -3,7 +3,7 @@ import { CustomWorkload } from '../../../src/operators/custom-resources/custom-w
 import { processor } from '../../systems/flink/operator/render/declare';
 
 const chart = () => processor();
-const plan = (of = chart()) => (of.node.findChild('fraud') as StreamProcessor).plan;
+const plan = (of = chart()) => (of.node.findChild('fraud') as StreamProcessor)._plan;
 const task = (duty?: Duty) => ({
   name: 'backup',
   kind: TaskKind.JOB,

@@ -42,7 +42,7 @@ test('a controller with one of the two fixes, or without owned Roles, causes no 
 test('a controller gets the rights that it grants, in the namespaces that it watches', () => {
   const right = { apiGroup: '', resource: 'configmaps', verbs: ['get'] };
   const rights = (controller: Partial<OperatorController>) =>
-    cacheOperator({ controller: cacheController({ ...OWNS, ...controller }) }).plan.components[0].permissions;
+    cacheOperator({ controller: cacheController({ ...OWNS, ...controller }) })._plan.components[0].permissions;
   expect(rights({ grants: [right] })).toContainEqual({ ...right, clusterWide: true });
   expect(rights({ grants: [right], watchedNamespaces: ['shop'] })).toContainEqual({ ...right, namespaces: ['shop'] });
   expect(rights({ grants: [{ ...right, namespaces: ['bank'] }] })).toContainEqual({ ...right, namespaces: ['bank'] });

@@ -52,7 +52,7 @@ describe.each<[string, Partial<OperatorController>]>([
   test('the objects match the plan', () => {
     const operator = cacheOperator({ controller: cacheController(controller) });
     const [{ livenessProbe, readinessProbe, placement, replicas }] = (operator as any).workload.readBack().components;
-    const [planned] = operator.plan.components;
+    const [planned] = operator._plan.components;
     expect({ livenessProbe, readinessProbe, placement, replicas }).toEqual({
       livenessProbe: planned.livenessProbe,
       readinessProbe: planned.readinessProbe,
@@ -78,7 +78,7 @@ test('two pods prefer different zones', () => {
   const chart = cacheChart();
   const other = new Chart(chart, 'zoned', { namespace: 'operators' });
   Platform.onPrem({ kubernetesVersion: '1.34', zones: ['a', 'b', 'c'] }).applyTo(other);
-  expect(cacheOperator({ controller: cacheController({ replicas: 2 }) }, other).plan.components[0].placement).toEqual([
+  expect(cacheOperator({ controller: cacheController({ replicas: 2 }) }, other)._plan.components[0].placement).toEqual([
     { domain: Domain.HOST, maxPods: 1, required: true },
     { domain: Domain.ZONE, maxPods: 1, required: false },
   ]);

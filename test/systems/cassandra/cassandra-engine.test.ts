@@ -116,7 +116,7 @@ test('a server without heap exits by itself, because no signal from inside ends 
 
 test('a newer version may have settings that the library does not know, and a newer minor version is marked', () => {
   expect(users({ version: CassandraVersion.of('5.0.12'), config: { new_setting: 1 } }).settings.new_setting).toBe(1);
-  expect(users({ version: CassandraVersion.of('5.1.0') }).cluster.plan.unproven).toBe('cassandra 5.1');
+  expect(users({ version: CassandraVersion.of('5.1.0') }).cluster._plan.unproven).toBe('cassandra 5.1');
 });
 
 test.each([

@@ -5,7 +5,7 @@ import { users } from './users';
 import { Metrics } from '../../../src';
 
 const { cluster, file, environment } = users({ metrics: Metrics.jmxExporter({ dashboard: true }) });
-const { alerts, dashboard } = cluster.plan.monitoring!;
+const { alerts, dashboard } = cluster._plan.monitoring!;
 const { rules } = parse(file('jmx-exporter.yaml'));
 
 test('only the server loads the agent, with its rules', () => {

@@ -1,7 +1,7 @@
 import { FlinkLogLevel, FlinkOperator, FlinkVersion, Risk, Savepoint, StreamProcessorProps } from '../../../src';
 import { compareReleases } from '../../../src/workloads/stream/release-number';
 import { expectAcceptableError } from '../../risks';
-import { complaint, declare, jar, synth } from '../../workloads/stream/declare';
+import { complaint, declare, synth } from '../../workloads/stream/declare';
 
 const OPERATOR = { operator: FlinkOperator.existing({ version: '1.15.0', watches: ['streams'] }) };
 
@@ -45,7 +45,6 @@ test('state without release is refused, and the fix is accepted', () => {
 });
 
 const rollback = { restoreFrom: Savepoint.startOfRelease('1.10.0') };
-const ignoring = { system: 'flink', plan: (request: any) => jar().plan({ ...request, release: undefined }) };
 
 test.each<[string, Partial<StreamProcessorProps>, string]>([
   ['the hash of a commit', { release: '5c8a1e0' }, "Write the pipeline's build number"],
@@ -53,7 +52,6 @@ test.each<[string, Partial<StreamProcessorProps>, string]>([
   ['an empty variable', { release: '' }, "Write the pipeline's build number"],
   ['the operator', { release: '1', ...OPERATOR }, 'Remove release'],
   ['a processor without state', { release: '1', state: undefined }, 'Remove release, or add state'],
-  ['an application that ignores it', { release: '1', application: ignoring }, 'starts no new run for a release'],
   ['a name of the last state', { restoreFrom: Savepoint.named('r8') }, 'Remove restoreFrom'],
   ['a rollback without state', { ...rollback, state: undefined }, 'Add release, with a number above 1.10.0'],
   ['a rollback with the operator', { ...rollback, ...OPERATOR }, '{ redeploy: true }'],

@@ -78,7 +78,7 @@ test('values for Flink 1.x are written without quotes', () => {
 });
 
 test('the work only needs the workers that the parallelism fills, and additional workers are standbys', () => {
-  const { groups } = declare({ parallelism: 7 }, { slotsPerWorker: 2, workers: 6 }).processor.plan;
+  const { groups } = declare({ parallelism: 7 }, { slotsPerWorker: 2, workers: 6 }).processor._plan;
   expect(groups.map(({ name, copies, servesWith }) => [name, copies, servesWith])).toEqual([
     ['leadership', 2, 1],
     ['work', 6, 4],

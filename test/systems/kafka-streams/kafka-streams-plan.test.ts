@@ -176,7 +176,7 @@ describe('the rights of a program', () => {
   const options = { applicationId: 'shop.totals' };
 
   test('follow its application id, while its user has the name of the processor', () => {
-    const { name, rights } = declare({ options }).events.plan.principals![0];
+    const { name, rights } = declare({ options }).events._plan.principals![0];
     expect([
       name,
       ...rights.map(

@@ -12,7 +12,7 @@ const { find, container, pod, processor } = synth({
   options: { threadsPerPod: 2 },
 });
 const rules: ExporterRule[] = parse(find('ConfigMap').data['jmx-exporter.yaml']).rules;
-const { alerts } = processor.plan.monitoring!;
+const { alerts } = processor._plan.monitoring!;
 const manual = readFileSync(join(__dirname, '../../../docs/kafka-streams/README.md'), 'utf8');
 
 test('the program loads the agent that an init container copies, with rules beside its settings', () => {
@@ -63,7 +63,7 @@ test('the alerts count the threads of all pods', () => {
 test('the manual names each metric and has a runbook for each alert', () => {
   expect(new Set(manual.match(/kafka_streams_\w+/g))).toEqual(new Set(rules.map(({ name }) => name)));
   const all = [{ maxLag: Duration.minutes(5) }, { suspended: true }].flatMap(
-    (props) => synth({ props: { metrics, ...props } }).processor.plan.monitoring!.alerts,
+    (props) => synth({ props: { metrics, ...props } }).processor._plan.monitoring!.alerts,
   );
   expect(manual.match(/(?<=^### )(KafkaStreams|Stream)\w+$/gm)).toEqual(all.map(({ name }) => name));
 });

@@ -13,7 +13,7 @@ function allowByPrefix(user: KafkaUser): void {
 function aclsOfJob(use: (user: KafkaUser) => void, operator?: typeof CONFLUENT): string[] {
   const { cluster } = declare({ operator });
   use(cluster.addUser('audit'));
-  const { environment } = cluster.plan.tasks.find(({ name }) => name === 'users')!;
+  const { environment } = cluster._plan.tasks.find(({ name }) => name === 'users')!;
   return environment!.ACLS.replace(/ User:.*/g, '')
     .trim()
     .split('\n');

@@ -392,6 +392,6 @@ test('revoke() passes a user without a mark to the Job', () => {
 
 test('the Job of a cluster without users still revokes the removed ones', () => {
   const { cluster } = declare();
-  const { environment } = cluster.plan.tasks.find(({ name }) => name === 'users')!;
+  const { environment } = cluster._plan.tasks.find(({ name }) => name === 'users')!;
   expect(environment).toMatchObject({ PRINCIPALS: '', MARK_GROUP: 'cdk8s-data.declared-user' });
 });

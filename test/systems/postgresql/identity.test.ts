@@ -49,12 +49,12 @@ describe('these parts of a PostgreSQL cluster never change', () => {
       'web_shop',
       'db-web-shop-password',
     ]);
-    expect(db.plan.principals!.filter(({ credentials }) => credentials === 'none').map(({ name }) => name)).toEqual([
+    expect(db._plan.principals!.filter(({ credentials }) => credentials === 'none').map(({ name }) => name)).toEqual([
       'cdk8s_data_users',
       'orders_owner',
       'orders_reader',
     ]);
-    expect(db.plan.certificates.map((certificate) => certificate.secretName)).toEqual([
+    expect(db._plan.certificates.map((certificate) => certificate.secretName)).toEqual([
       'db-server-tls',
       ...(props === OPERATED ? [] : ['db-postgres-tls']),
     ]);

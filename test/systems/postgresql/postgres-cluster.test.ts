@@ -50,7 +50,7 @@ describe.each([
     orders.grantReadWrite(shop);
     orders.grantRead(shop);
     stock.grantRead(shop);
-    expect(db.plan.principals!.find(({ name }) => name === 'shop')!.memberOf).toEqual([
+    expect(db._plan.principals!.find(({ name }) => name === 'shop')!.memberOf).toEqual([
       'cdk8s_data_users',
       'orders_owner',
       'stock_reader',
@@ -65,13 +65,13 @@ describe.each([
     orders.grantRead(shop);
     stock.grantReadWrite(shop);
     stock.grantReadWriteData(shop);
-    expect(db.plan.principals!.find(({ name }) => name === 'shop')!.memberOf).toEqual([
+    expect(db._plan.principals!.find(({ name }) => name === 'shop')!.memberOf).toEqual([
       'cdk8s_data_users',
       'orders_writer',
       'stock_owner',
     ]);
     expect(
-      db.plan
+      db._plan
         .principals!.filter(({ name }) => name.endsWith('_writer'))
         .map(({ name, credentials }) => `${name} ${credentials}`),
     ).toEqual(['notes_writer password', 'orders_writer none', 'stock_writer none']);
@@ -251,7 +251,7 @@ test.each([
   (replicas, survives, zones, copies) => {
     const { app, db } = declare({ ...OPERATED, replicas, guarantees: { survives } }, zones);
     app.synthYaml();
-    expect(db.plan.groups[0].acknowledgedBy).toBe(copies);
+    expect(db._plan.groups[0].acknowledgedBy).toBe(copies);
   },
 );
 

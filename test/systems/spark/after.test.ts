@@ -64,7 +64,7 @@ test.each<[string, () => unknown, string]>([
   ['a job, on the operator', () => second({ operator: OPERATOR }), 'Remove operator, or remove after'],
   [
     'a job, by an application that ignores it',
-    () => second({ application: { system: 'spark', planBatch: () => report().plan } }),
+    () => second({ application: { system: 'spark', _planBatch: () => report()._plan } }),
     'would start immediately',
   ],
   [

@@ -141,7 +141,7 @@ test('a default can be changed in config, and a secret can refer to a variable',
 });
 
 test('Spark 3.5 gets no settings that it lacks, and is marked as untested', () => {
-  const { plan } = withOptions({ version: SparkVersion.of('3.5.8') });
+  const { _plan: plan } = withOptions({ version: SparkVersion.of('3.5.8') });
   expect(plan.unproven).toBe('spark 3.5');
   expect(
     Object.keys(plan.components[1].settings!).filter((key) => /cipher|terminationGrace|callSystemExit/.test(key)),

@@ -27,7 +27,7 @@ test.each([
   ['4.3.0', 'software.amazon.awssdk'],
   ['3.5.8', 'com.amazonaws'],
 ])('Spark %s gets the credential providers of its AWS SDK', (version, sdk) => {
-  const { plan } = report({
+  const { _plan: plan } = report({
     application: python({ version: SparkVersion.of(version) }),
     reads: [ObjectStore.s3({ bucket: 'lake' })],
   });

@@ -1,5 +1,5 @@
 import { Duration } from 'cdk8s';
-import { Checkpoints, DistributedOptions, Jax, PyTorch, TensorFlow, TrainingJobProps } from '../../../src';
+import { Checkpoints, PyTorchDistributedOptions, Jax, PyTorch, TensorFlow, TrainingJobProps } from '../../../src';
 import { expectAcceptableError } from '../../risks';
 import { declare, gang, warningsOf } from '../../workloads/training/declare';
 
@@ -7,7 +7,7 @@ const ONE_EACH = { nodes: 2 };
 const TWO_EACH = { nodes: 2, processesPerNode: 2 };
 const ELASTIC = { nodes: 2, elastic: { minNodes: 1 } };
 
-function warnings(options: DistributedOptions, line: string, change: Partial<TrainingJobProps> = {}): string {
+function warnings(options: PyTorchDistributedOptions, line: string, change: Partial<TrainingJobProps> = {}): string {
   const risks = options.nodes > 1 && !options.elastic ? gang(options.nodes) : {};
   return warningsOf(() =>
     declare({ ...risks, framework: PyTorch.distributed(options), command: line.split(' '), ...change }),
@@ -17,7 +17,7 @@ function warnings(options: DistributedOptions, line: string, change: Partial<Tra
 const asArgs = (line: string) => ({ command: undefined, args: line.split(' ') });
 const inShell = (script: string) => ({ command: ['bash', '-c', script] });
 
-test.each<[string, DistributedOptions, string]>([
+test.each<[string, PyTorchDistributedOptions, string]>([
   [
     'trl sft --config sft.yaml',
     TWO_EACH,
@@ -37,7 +37,7 @@ test.each<[string, DistributedOptions, string]>([
   ['llamafactory-cli train sft.yaml', TWO_EACH, 'so each of the 2 nodes trains separately'],
 ])('%s with %j gets a warning', (line, options, warning) => expect(warnings(options, line)).toContain(warning));
 
-test.each<[string, DistributedOptions]>([
+test.each<[string, PyTorchDistributedOptions]>([
   ['trl sft --accelerate_config zero3', { nodes: 1, processesPerNode: 2 }],
   ['trl env', TWO_EACH],
   ['torchrun -m trl.scripts.sft --config sft.yaml', TWO_EACH],
@@ -68,9 +68,9 @@ test.each(['axolotl train a.yml', 'axolotl train a.yml --launcher=torchrun'])(
 );
 
 describe('a command that starts no distributed training', () => {
-  const script = (text: string, options: DistributedOptions = TWO_EACH) => warnings(options, '', inShell(text));
+  const script = (text: string, options: PyTorchDistributedOptions = TWO_EACH) => warnings(options, '', inShell(text));
 
-  test.each<[string, DistributedOptions, string]>([
+  test.each<[string, PyTorchDistributedOptions, string]>([
     ['exec python train.py --output "$CHECKPOINT_DIR"', TWO_EACH, 'so the 2 nodes train separately'],
     [
       'pip install x && cd /app && python3 -u -m lm.train',
@@ -86,7 +86,7 @@ describe('a command that starts no distributed training', () => {
     ['python train.py', { nodes: 1, processesPerNode: 8 }, 'starts a single process on each node, unless'],
   ])('gets a warning in a shell: %s', (text, options, warning) => expect(script(text, options)).toContain(warning));
 
-  test.each<[string, DistributedOptions, string]>([
+  test.each<[string, PyTorchDistributedOptions, string]>([
     [
       'exec torchrun --standalone --nnodes=1 train.py',
       ONE_EACH,
@@ -106,7 +106,7 @@ describe('a command that starts no distributed training', () => {
     ],
   ])('is refused in a shell: %s', (text, options, error) => expect(() => script(text, options)).toThrow(error));
 
-  test.each<[string, DistributedOptions]>([
+  test.each<[string, PyTorchDistributedOptions]>([
     ['exec python train.py', ONE_EACH],
     ['exec torchrun train.py --standalone', TWO_EACH],
     ['torchrun -m lm.train', TWO_EACH],

@@ -270,7 +270,7 @@ describe('elastic nodes', () => {
 
   test('have their lowest and highest number in the plan', () => {
     const chart = new Chart(new App(), 'training', { namespace: 'research' });
-    const { plan } = new TrainingJob(chart, 'words', {
+    const { _plan: plan } = new TrainingJob(chart, 'words', {
       run: 'r1',
       framework: elastic,
       image: 'words:1',

@@ -1,14 +1,6 @@
 import { App, Chart, Size, Testing } from 'cdk8s';
-import {
-  Accelerator,
-  ITrainingFramework,
-  Platform,
-  Risk,
-  Rule,
-  TensorFlow,
-  TrainingJob,
-  TrainingRequest,
-} from '../../../src';
+import { Accelerator, ITrainingFramework, Platform, Risk, Rule, TensorFlow, TrainingJob } from '../../../src';
+import { TrainingRequest } from '../../../src/workloads/training/framework';
 
 const RISKS = [
   Risk.accept(Rule.GANG_ALL_OR_NOTHING, 'a test of ten'),
@@ -101,7 +93,7 @@ describe('parameter servers', () => {
       'framework: got different resources for the role ps, expected the same resources for all roles',
     );
     const resources = { memoryBytes: 1024, cpuMillis: 500, extendedResources: { 'nvidia.com/gpu': '1' } };
-    const { roles } = big.plan({ resources, command: [], maxRestarts: 1 } as unknown as TrainingRequest).components[0]
+    const { roles } = big._plan({ resources, command: [], maxRestarts: 1 } as unknown as TrainingRequest).components[0]
       .ranks!;
     expect(roles.map((role) => [role.name, role.resources])).toEqual([
       ['chief', { memoryBytes: 1024, cpuMillis: 500 }],

@@ -16,12 +16,12 @@ const storage = DataStorage.persistent(Size.gibibytes(8));
 const settings = (props: Partial<ValkeyClusterProps>) => sessions(props).file('valkey.conf').split('\n');
 
 test('a replicated cluster survives a node by default, and one instance promises nothing', () => {
-  expect(sessions().cache.plan.guarantees).toEqual({
+  expect(sessions().cache._plan.guarantees).toEqual({
     survives: Failure.NODE,
     keepsAcknowledgedWrites: false,
     servesDuringMaintenance: true,
   });
-  expect(sessions({ replicas: 1 }).cache.plan.guarantees).toEqual({
+  expect(sessions({ replicas: 1 }).cache._plan.guarantees).toEqual({
     survives: Failure.NONE,
     keepsAcknowledgedWrites: false,
     servesDuringMaintenance: false,
@@ -171,7 +171,7 @@ test('the node selector of the pods also applies to the Job', () => {
 });
 
 test('a newer version is marked as untested, and may have unknown settings', () => {
-  expect(sessions({ version: ValkeyVersion.of('9.2.0'), config: { 'new-setting': 'yes' } }).cache.plan.unproven).toBe(
+  expect(sessions({ version: ValkeyVersion.of('9.2.0'), config: { 'new-setting': 'yes' } }).cache._plan.unproven).toBe(
     'valkey 9.2',
   );
 });

@@ -5,7 +5,7 @@ import { DataStorage, Metrics, ObjectStore, Risk, Rule, ValkeyClusterProps, Valk
 const metrics = Metrics.ofSystem({ collectorNamespace: 'watch' });
 const storage = DataStorage.persistent(Size.gibibytes(4));
 
-const alertsOf = (props: Partial<ValkeyClusterProps>) => sessions({ metrics, ...props }).cache.plan.monitoring!.alerts;
+const alertsOf = (props: Partial<ValkeyClusterProps>) => sessions({ metrics, ...props }).cache._plan.monitoring!.alerts;
 
 test.each([1, 3])(
   'with %d pods, the exporter gets its own password and the authority, and nothing else of the pod',
@@ -70,7 +70,7 @@ test.each<[string, Partial<ValkeyClusterProps>, string[]]>([
 test('a cluster with backups has an alert for a backup of its CronJob that is older than recoveryPoint', () => {
   const backup = { store: ObjectStore.s3({ bucket: 'shop-backups' }) };
   const { cache, find } = sessions({ metrics, storage, backup, guarantees: { recoveryPoint: Duration.hours(2) } });
-  const { expression, severity } = cache.plan.monitoring!.alerts.find(({ name }) => name === 'ValkeyBackupOld')!;
+  const { expression, severity } = cache._plan.monitoring!.alerts.find(({ name }) => name === 'ValkeyBackupOld')!;
   expect(find('CronJob', /owner_name="([^"]+)"/.exec(expression)![1])).toBeDefined();
   expect([expression.split(' > ').at(-1), severity]).toEqual(['7200', 'critical']);
 });

@@ -106,7 +106,7 @@ describe.each([POSTGRES, KAFKA, VALKEY, CASSANDRA])('$name for development', (sy
     manifests(system, (chart) => system.development(chart, props));
   const constructed = (props: Partial<ClusterProps>) =>
     manifests(system, (chart) => system.construct(chart, { ...ONE, ...props }));
-  const planOf = (props: DevelopmentClusterProps) => system.development(newChart(), props).plan;
+  const planOf = (props: DevelopmentClusterProps) => system.development(newChart(), props)._plan;
   const resourcesOf = (props: DevelopmentClusterProps) => planOf(props).components.at(-1)!.resources;
 
   test('needs only its version, and prints no warning, also on a platform with zones', () => {
@@ -198,7 +198,7 @@ test.each([KAFKA, VALKEY, CASSANDRA])('$name for development can have three repl
 });
 
 describe('the controller of Kafka', () => {
-  const members = ({ plan }: DataCluster) =>
+  const members = ({ _plan: plan }: DataCluster) =>
     plan.components.map(({ name, replicas, resources }) => `${replicas} ${name} ${resources.memoryBytes / MIB}`);
   const development = (props: Partial<KafkaDevelopmentProps>) =>
     members(KafkaCluster.development(newChart(), 'data', { version: KafkaVersion.V4_3_1, ...props }));

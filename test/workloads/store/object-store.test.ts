@@ -16,7 +16,7 @@ const GCS: GcsOptions = { bucket: 'shop-flink' };
 describe('pods access an object store with', () => {
   test('an IAM role on EKS', () => {
     const roleArn = 'arn:aws:iam::111122223333:role/fraud';
-    expect(ObjectStore.s3({ ...S3, roleArn }).toRequest()).toEqual({
+    expect(ObjectStore.s3({ ...S3, roleArn })._toRequest()).toEqual({
       objects: {
         kind: 's3',
         bucket: 'shop-flink',
@@ -27,13 +27,13 @@ describe('pods access an object store with', () => {
   });
 
   test('Pod Identity on EKS, which needs no annotation', () => {
-    expect(ObjectStore.s3({ ...S3, path: 'teams/fraud', region: 'eu-central-1' }).toRequest()).toEqual({
+    expect(ObjectStore.s3({ ...S3, path: 'teams/fraud', region: 'eu-central-1' })._toRequest()).toEqual({
       objects: { kind: 's3', bucket: 'shop-flink', path: 'teams/fraud', region: 'eu-central-1' },
     });
   });
 
   test('a managed identity on AKS, by annotation and label', () => {
-    expect(ObjectStore.abfs(ABFS).toRequest().objects?.identity).toEqual({
+    expect(ObjectStore.abfs(ABFS)._toRequest().objects?.identity).toEqual({
       annotations: { 'azure.workload.identity/client-id': ABFS.clientId },
       podLabels: { 'azure.workload.identity/use': 'true' },
     });
@@ -41,25 +41,25 @@ describe('pods access an object store with', () => {
 
   test('an IAM service account on GKE', () => {
     const serviceAccount = 'fraud@project.iam.gserviceaccount.com';
-    expect(ObjectStore.gcs({ ...GCS, serviceAccount }).toRequest().objects?.identity).toEqual({
+    expect(ObjectStore.gcs({ ...GCS, serviceAccount })._toRequest().objects?.identity).toEqual({
       annotations: { 'iam.gke.io/gcp-service-account': serviceAccount },
     });
-    expect(ObjectStore.gcs(GCS).toRequest().objects?.identity).toBeUndefined();
+    expect(ObjectStore.gcs(GCS)._toRequest().objects?.identity).toBeUndefined();
   });
 });
 
 test('regions and domains of other cloud partitions are accepted', () => {
-  expect(ObjectStore.s3({ ...S3, region: 'eusc-de-east-1' }).toRequest().objects).toMatchObject({
+  expect(ObjectStore.s3({ ...S3, region: 'eusc-de-east-1' })._toRequest().objects).toMatchObject({
     region: 'eusc-de-east-1',
   });
-  expect(ObjectStore.abfs(ABFS).toRequest().objects).toMatchObject({ host: 'shopstate.dfs.core.windows.net' });
-  expect(ObjectStore.abfs({ ...ABFS, endpointSuffix: 'core.chinacloudapi.cn' }).toRequest().objects).toMatchObject({
+  expect(ObjectStore.abfs(ABFS)._toRequest().objects).toMatchObject({ host: 'shopstate.dfs.core.windows.net' });
+  expect(ObjectStore.abfs({ ...ABFS, endpointSuffix: 'core.chinacloudapi.cn' })._toRequest().objects).toMatchObject({
     host: 'shopstate.dfs.core.chinacloudapi.cn',
   });
 });
 
 test('an S3-compatible store has access keys in a Secret', () => {
-  expect(ObjectStore.s3Compatible(OWN).toRequest().objects).toMatchObject({
+  expect(ObjectStore.s3Compatible(OWN)._toRequest().objects).toMatchObject({
     endpoint: 'https://minio.storage.svc:9000',
     keys: { secretName: 'minio-keys', accessKey: 'access-key', secretKey: 'secret-key' },
   });

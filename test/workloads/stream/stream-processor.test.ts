@@ -27,6 +27,7 @@ import {
 import { compareManifests } from '../../../src/cli/check/compare';
 import { ChangeClass } from '../../../src/cli/check/risk/change-class';
 import { decideVerdict } from '../../../src/cli/check/verdict';
+import { PlannedWorkload } from '../../../src/render/planned-workload';
 import { structuralFindings } from '../../render/builtin/structure';
 
 const STATELESS: Partial<StreamProcessorProps> = {
@@ -137,7 +138,9 @@ describe('leaders', () => {
 
   test('without state are listed with an automatic change of the program', () => {
     const how = (change: Partial<StreamProcessorProps>) =>
-      declare(change).processor.mechanism.operations.find(({ name }) => name === 'change of the program')!.automation;
+      PlannedWorkload.findFor(declare(change).processor)!.mechanism.operations.find(
+        ({ name }) => name === 'change of the program',
+      )!.automation;
     expect([how({}), how(STATELESS)]).toEqual(['helper', 'automatic']);
   });
 });
@@ -260,7 +263,7 @@ describe('the program', () => {
   });
 
   test('is in the plan, from which operators start it', () => {
-    expect(declare({}, { arguments: ['a'] }).processor.plan.components[0].program).toEqual({
+    expect(declare({}, { arguments: ['a'] }).processor._plan.components[0].program).toEqual({
       archive: 'local:///opt/flink/usrlib/fraud.jar',
       arguments: ['a'],
     });
@@ -434,7 +437,7 @@ describe('Kafka', () => {
     (Testing.synth(chart) as any[]).find((o) => o.kind === 'ConfigMap' && o.metadata.name === 'events-fraud-client')
       .data[name];
   const rights = ({ events }: { events: KafkaCluster }) =>
-    events.plan.principals![0].rights.map(
+    events._plan.principals![0].rights.map(
       (r) => `${r.operations.join('+')} ${r.resource} ${r.name}${r.prefixed ? '*' : ''}`,
     );
 
@@ -501,7 +504,7 @@ describe('Kafka', () => {
   });
 
   test('the plan contains the topics as flows', () => {
-    expect(pipeline().processor.plan.flows).toEqual([
+    expect(pipeline().processor._plan.flows).toEqual([
       { name: 'events/orders', direction: 'in', end: 'replayable' },
       {
         name: 'events/alerts',
@@ -589,7 +592,7 @@ describe('Kafka', () => {
       state: ObjectStore.s3({ bucket: 'shop-flink' }),
       release: '1',
     });
-    expect(events.plan.principals!.map(({ name }) => name)).toEqual(['fraud', 'second']);
+    expect(events._plan.principals!.map(({ name }) => name)).toEqual(['fraud', 'second']);
     const shop = new Deployment(chart, 'shop', { containers: [{ image: 'x' }] });
     orders.grantConsume(shop, { group: 'shop' });
     expect(
@@ -760,7 +763,7 @@ describe('metrics', () => {
   });
 
   test('have alerts, each for the condition of a rule', () => {
-    const alerts = declare({ metrics }).processor.plan.monitoring!.alerts;
+    const alerts = declare({ metrics }).processor._plan.monitoring!.alerts;
     expect(alerts.map(({ name, rule }) => `${name} ${rule}`)).toEqual([
       'FlinkJobNotRunning availability/single-point',
       'FlinkJobRestarting availability/pause',
@@ -775,7 +778,7 @@ describe('metrics', () => {
 
   test('have no alerts for standbys and checkpoints that are not declared', () => {
     const alertsOf = (change: Partial<StreamProcessorProps>) =>
-      declare({ metrics, ...change }).processor.plan.monitoring!.alerts;
+      declare({ metrics, ...change }).processor._plan.monitoring!.alerts;
     const names = (change: Partial<StreamProcessorProps>) => alertsOf(change).map(({ name }) => name);
     expect(names({ guarantees: { survives: Failure.NONE } })).not.toContain('FlinkStandbyMissing');
     expect(names({ state: undefined })).not.toContain('FlinkCheckpointsMissing');
@@ -783,7 +786,7 @@ describe('metrics', () => {
   });
 
   test('have an alert for missing checkpoints that depends on their interval', () => {
-    const rare = declare({ metrics, checkpointEvery: Duration.hours(1) }).processor.plan.monitoring!.alerts.find(
+    const rare = declare({ metrics, checkpointEvery: Duration.hours(1) }).processor._plan.monitoring!.alerts.find(
       ({ name }) => name === 'FlinkCheckpointsMissing',
     )!;
     expect(rare.expression).toContain('[18000s]');
@@ -817,5 +820,5 @@ test.each<[string, Partial<StreamProcessorProps>, object]>([
 test('an untested version is marked in the plan, and Flink 1.x gets its own configuration format', () => {
   const { find } = synth({}, { version: FlinkVersion.of('1.20.3') });
   expect(Object.keys(find('ConfigMap', 'fraud-leader').data)).toContain('flink-conf.yaml');
-  expect(declare({}, { version: FlinkVersion.of('1.20.3') }).processor.plan.unproven).toBe('flink 1.20');
+  expect(declare({}, { version: FlinkVersion.of('1.20.3') }).processor._plan.unproven).toBe('flink 1.20');
 });

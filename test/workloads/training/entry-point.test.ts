@@ -1,15 +1,6 @@
 import { Duration } from 'cdk8s';
 import { CONTROLLERS, declare, gang, research, templatesOf, variablesOf, warningsOf } from './declare';
-import {
-  BestScore,
-  ITrainingFramework,
-  Jax,
-  JobSetController,
-  PyTorch,
-  Sweep,
-  TensorFlow,
-  TrainingJobProps,
-} from '../../../src';
+import { BestScore, JobSetController, PyTorch, Sweep, TensorFlow, TrainingJobProps } from '../../../src';
 
 const ARGS = ['--output_dir=$(CHECKPOINT_DIR)', '--epochs', '3'];
 const ENTRY_POINT = { command: undefined, args: ARGS };
@@ -59,10 +50,6 @@ test("the user's NODE_RANK wins", () => {
   expect(variablesOf(templatesOf(job)[0]).NODE_RANK).toBe('7');
 });
 
-const WRAPPING: ITrainingFramework = {
-  plan: (request) => Jax.distributed({ nodes: 1 }).plan({ ...request, command: ['launch', ...request.command] }),
-};
-
 test.each<[string, Partial<TrainingJobProps>, string]>([
   [
     'stalledAfter',
@@ -74,7 +61,6 @@ test.each<[string, Partial<TrainingJobProps>, string]>([
   ['parameters of a sweep', { sweep: Sweep.grid({ lr: ['1', '2'] }) }, 'or write Sweep.numbered(2)'],
   ['a ranking', { sweep: Sweep.numbered(2, { best: BestScore.LOWEST }) }, 'or remove best'],
   ['a limit for trials', { sweep: Sweep.numbered(2, { trialDeadline: Duration.hours(1) }) }, 'remove trialDeadline'],
-  ['a framework with its own launcher', { framework: WRAPPING }, 'framework: it needs a script that starts launch'],
   ['neither command nor args', { args: undefined }, 'Write args: [] to start the entry point of the image, or'],
 ])('%s is refused', (_, change, error) => {
   expect(() => declare({ ...ENTRY_POINT, ...change })).toThrow(error);

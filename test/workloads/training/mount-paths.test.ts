@@ -73,7 +73,7 @@ test('the option of the checkpoints wins over that of their volume, and is not p
   expect(claimMounts(firstTemplate(moved))).toEqual(['team at /saved']);
   const created = declare({ checkpoints: Checkpoints.create(Size.gibibytes(1), { ...TIMES, mountAt: '/saved' }) });
   expect(claimMounts(firstTemplate(created))).toEqual(['words-checkpoints at /saved']);
-  expect(JSON.stringify(created.plan.claims)).not.toContain('/saved');
+  expect(JSON.stringify(created._plan.claims)).not.toContain('/saved');
 });
 
 test('the ranking of a sweep and the check of the volumes use the chosen path', () => {

@@ -20,6 +20,7 @@ import {
   WorkloadPlan,
 } from '../../../src';
 import { BUILTIN_RENDERER } from '../../../src/render/builtin/builtin-renderer';
+import { PlannedWorkload } from '../../../src/render/planned-workload';
 import { structuralFindings } from '../../render/builtin/structure';
 
 const TIMES = { every: Duration.minutes(10), takes: Duration.seconds(40) };
@@ -189,7 +190,7 @@ describe('a run', () => {
       'cdk8s-data/patched': 'true',
     });
     expect(training.jobName).toBe('mnist-r7');
-    expect(training.mechanism.name).toBe('built-in objects');
+    expect(PlannedWorkload.findFor(training)!.mechanism.name).toBe('built-in objects');
   });
 });
 
@@ -510,8 +511,8 @@ describe('gangs', () => {
       operatorName: 'gangs',
       version: '1.0.0',
       namespaceName: 'gangs',
-      checkWatches: () => {},
-      checkKubernetes: () => {},
+      _checkWatches: () => {},
+      _checkKubernetes: () => {},
       _mechanism: () => ({
         name: 'Gangs 1.0.0',
         startsTogether: true,
@@ -524,7 +525,7 @@ describe('gangs', () => {
     };
     expect(() => synth({ acceptedRisks: [], operator })).not.toThrow();
     const chart = new Chart(new App(), 'training', { namespace: 'research' });
-    const { plan } = new TrainingJob(chart, 'mnist', { ...PROPS, operator: undefined });
+    const { _plan: plan } = new TrainingJob(chart, 'mnist', { ...PROPS, operator: undefined });
     const common = ({ groups, acceptedRisks, components: [{ job: finish, ...component }], ...rest }: WorkloadPlan) => ({
       ...rest,
       component,

@@ -95,7 +95,7 @@ export function declare(d: EverydayDeclaration): KubeObject[] {
 function archive({ largeFrom }: EverydayDeclaration, largeOrders: KafkaTopic) {
   const example = readFileSync(join(__dirname, '../../..', SQL_FILE), 'utf8');
   const statements = largeFrom === undefined ? example : example.replace(/amount >= \d+/, `amount >= ${largeFrom}`);
-  const { endpoint, region, keys, ca } = storeIn(NAMESPACE).toRequest().objects!;
+  const { endpoint, region, keys, ca } = storeIn(NAMESPACE)._toRequest().objects!;
   const lake = ObjectStore.s3Compatible({
     bucket: LAKE,
     path: ORDERS,

@@ -1,5 +1,5 @@
 import type * as k8s from '../../../core/manifests/k8s';
-import { ComponentPlan, PolicyRule, WorkloadPlan } from '../../../core/plan';
+import { ComponentPlan, ApiPermission, WorkloadPlan } from '../../../core/plan';
 import { emptyVolumeReportNames } from '../init-containers/prepare-container';
 import { objectMetadata } from '../manifest';
 import {
@@ -15,7 +15,7 @@ export const RBAC_API_GROUP = 'rbac.authorization.k8s.io';
 
 type RbacObject = k8s.Role | k8s.RoleBinding | k8s.ClusterRole | k8s.ClusterRoleBinding;
 
-export function policyRule(permission: PolicyRule): k8s.PolicyRule {
+export function policyRule(permission: ApiPermission): k8s.PolicyRule {
   const { apiGroup, resource, verbs, resourceNames } = permission;
   return {
     apiGroups: [apiGroup],

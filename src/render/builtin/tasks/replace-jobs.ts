@@ -1,4 +1,4 @@
-import { FilePlan, PolicyRule, TaskPlan, WorkloadPlan } from '../../../core/plan';
+import { FilePlan, TaskPlan, WorkloadPlan, ApiPermission } from '../../../core/plan';
 import { COMPONENT_LABEL, currentJobConfigMapName, INSTANCE_LABEL, JOB_SELECTOR_VARIABLE } from '../names';
 import { plainScriptText } from '../script-text';
 
@@ -10,7 +10,7 @@ interface JobReplacement {
   readonly environment: Record<string, string>;
   /** The scripts for images with bash and openssl. */
   readonly files: FilePlan[];
-  readonly permissions: PolicyRule[];
+  readonly permissions: ApiPermission[];
 }
 
 /**

@@ -1,4 +1,4 @@
-import { FilePlan, PolicyRule, TaskPlan } from '../../../core/plan';
+import { FilePlan, ApiPermission, TaskPlan } from '../../../core/plan';
 import { plainScriptText } from '../script-text';
 
 const SCRIPT: FilePlan = { name: 'secret-owner.sh', content: plainScriptText('secret-owner.sh') };
@@ -26,6 +26,6 @@ export function withSecretOwner(task: TaskPlan, { system, name }: SecretOwner, s
   };
 }
 
-function readsSecrets({ resource, verbs, resourceNames }: PolicyRule): boolean {
+function readsSecrets({ resource, verbs, resourceNames }: ApiPermission): boolean {
   return resource === 'secrets' && verbs.join() === 'get' && resourceNames !== undefined;
 }

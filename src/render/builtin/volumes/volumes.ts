@@ -81,7 +81,7 @@ export function sharedVolumes(shared: SharedVolumePlan[]): { volumes: k8s.Volume
  */
 function sharedVolume({ name, claimName }: SharedVolumePlan, allMounts: SharedVolumePlan[]): k8s.Volume {
   const isReadOnly = allMounts.every((other) => other.claimName !== claimName || other.readOnly);
-  return { name, persistentVolumeClaim: { claimName: claimName, readOnly: isReadOnly || undefined } };
+  return { name, persistentVolumeClaim: { claimName, readOnly: isReadOnly || undefined } };
 }
 
 /**

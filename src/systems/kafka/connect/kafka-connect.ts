@@ -25,7 +25,7 @@ import { refuse } from '../../../core/guarantees/message';
 import { declareRisks, findAcceptedNames } from '../../../core/guarantees/named-violations';
 import { Rule } from '../../../core/guarantees/rule';
 import { oncePerSynthesis } from '../../../core/manifests/write/single-validation';
-import { ContentPlan, Delivery, MechanismPlan, SecretMountPlan, WorkloadPlan } from '../../../core/plan';
+import { ContentPlan, Delivery, SecretMountPlan, WorkloadPlan } from '../../../core/plan';
 import { resolveSite } from '../../../core/platform/construct-site';
 import { withPlatformDefaults } from '../../../core/platform/defaults';
 import { resolveAcceptedRisks, requireChartNamespace, resolveConstructName } from '../../../core/props/construct';
@@ -153,14 +153,9 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
     this.node.addValidation(oncePerSynthesis(() => this.checkGrants(grantee.containers()[0])));
   }
 
-  /** The plan of the workers as plain data. Its contents are the connectors. */
-  public get plan(): WorkloadPlan {
+  /** The plan of the workers as plain data. Its contents are the connectors. @internal */
+  public get _plan(): WorkloadPlan {
     return this.workload.plan;
-  }
-
-  /** The operator or the built-in objects that run the workers. */
-  public get mechanism(): MechanismPlan {
-    return this.workload.mechanism;
   }
 
   /**
@@ -250,7 +245,7 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
       plugins: resolveDownloads(path, PLUGINS_PROP, props.plugins),
       config: props.config,
       resources: resolveResources(path, props.resources, 'resources', 'remove it'),
-      metrics: props.metrics?.toRequest(),
+      metrics: props.metrics?._toRequest(),
       pods: checkPodsProp(path, props.pods),
       acceptedRisks: resolveAcceptedRisks(props.acceptedRisks),
     };

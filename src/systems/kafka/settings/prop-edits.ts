@@ -54,7 +54,7 @@ function controllersEdits({ controllers }: KafkaOptions): KafkaEdits {
 
 function controllerStorageEdits({ controllerStorage }: KafkaOptions): KafkaEdits {
   if (controllerStorage === undefined) return { rules: [], edits: [] };
-  const { bytes, storageClass } = controllerStorage.toRequest();
+  const { bytes, storageClass } = controllerStorage._toRequest();
   const retained = optionEdit<KafkaOptions>(fix`remove retain: false from controllerStorage`, () => ({
     controllerStorage: DataStorage.persistent(Size.kibibytes(bytes / 1024), { storageClass }),
   }));

@@ -109,11 +109,13 @@ export class StrimziOperator extends Construct implements IClusterOperator {
     this.hasDrainCleaner = this.installations.length > 1 || (props.drainCleaner ?? false);
   }
 
-  public checkWatches(path: string, namespaceName: string): void {
+  /** @internal */
+  public _checkWatches(path: string, namespaceName: string): void {
     checkWatches(path, namespaceName, this.installation.instance);
   }
 
-  public checkKubernetes(path: string, minor: number): void {
+  /** @internal */
+  public _checkKubernetes(path: string, minor: number): void {
     checkKubernetes(path, minor, this.installation.instance);
   }
 
@@ -151,7 +153,7 @@ function resolveRenderer(
   site: SitePlan,
   drainCleaner: boolean,
 ): Renderer {
-  operator.checkWatches(path, namespaceName);
-  operator.checkKubernetes(path, site.kubernetesMinor);
+  operator._checkWatches(path, namespaceName);
+  operator._checkKubernetes(path, site.kubernetesMinor);
   return strimziRenderer(path, operator, drainCleaner);
 }

@@ -1,4 +1,4 @@
-import { JdbcAccess } from '../../../core/flow';
+import { JdbcAccess } from '../../../core/flow/flow-database';
 import { ENCODED_PASSWORD_PLACEHOLDER, encodedUsername } from '../../../workloads/cluster/clients/connection-secrets';
 import { SECRET_USERNAME } from '../../../workloads/cluster/clients/credentials';
 import { UrlDialect } from '../../../workloads/cluster/clients/grant-options';

@@ -156,7 +156,7 @@ function resolveRenderer(
   site: SitePlan,
   lacksPlugin: boolean,
 ): Renderer {
-  operator.checkWatches(path, namespaceName);
-  operator.checkKubernetes(path, site.kubernetesMinor);
+  operator._checkWatches(path, namespaceName);
+  operator._checkKubernetes(path, site.kubernetesMinor);
   return cloudNativePgRenderer(path, operator, lacksPlugin);
 }

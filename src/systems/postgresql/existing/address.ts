@@ -4,7 +4,7 @@ import { refuse, warn } from '../../../core/guarantees/message';
 import { TaskPlan } from '../../../core/plan';
 import { formatValue, formatPropCode } from '../../../core/props/values';
 import { secretKeyOfFile, SECRET_USERNAME, UserCredentials } from '../../../workloads/cluster/clients/credentials';
-import { ExistingServerProps } from '../../../workloads/cluster/existing/existing-props';
+import { ServerAccessOptions } from '../../../workloads/cluster/existing/existing-props';
 import { resolveHost, resolvePort, ExistingServer } from '../../../workloads/cluster/existing/existing-server';
 import { CallSite } from '../../../workloads/grantees/grantees';
 import { ServerAddress } from '../clients/connection';
@@ -23,7 +23,7 @@ export type TaskLogin = Required<
 export function resolveServerAddress(
   scope: Construct,
   path: string,
-  props: PostgresAddress & ExistingServerProps,
+  props: PostgresAddress & ServerAccessOptions,
   prefix = '',
 ): ServerAddress {
   const call = (prop: string) => ({ path, what: prefix + prop });

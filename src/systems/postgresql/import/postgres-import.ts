@@ -1,11 +1,11 @@
-import { ExistingServerProps } from '../../../workloads/cluster/existing/existing-props';
+import { ServerAccessOptions } from '../../../workloads/cluster/existing/existing-props';
 import { PostgresAddress } from '../existing/existing-postgres-props';
 
 /**
  * The database that `importFrom` copies. Its `login` must be able to read all tables, and needs no superuser. The
  * source is never changed.
  */
-export interface PostgresImport extends ExistingServerProps, PostgresAddress {
+export interface PostgresImport extends ServerAccessOptions, PostgresAddress {
   /**
    * The name of the database in the source.
    * @default - the name of the declared database

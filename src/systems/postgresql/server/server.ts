@@ -116,7 +116,7 @@ function checkStorage({ path, storage }: PlanRequest): void {
 function walVolumes({ path, storage }: PlanRequest, { walStorage }: PostgresOptions): VolumePlan[] {
   if (walStorage === undefined) return [];
   const example = 'DataStorage.persistent(Size.gibibytes(10))';
-  const wal = walStorage.toRequest();
+  const wal = walStorage._toRequest();
   const reject = (problem: string) =>
     refuse({ path, what: 'walStorage', problem, change: `write walStorage: ${example}` });
   if (!wal.persistent) reject("a new pod would lack the write-ahead log (WAL), without which the server can't start");

@@ -258,7 +258,7 @@ function checkSizes(
       change: 'lower it',
     });
   }
-  const walVolume = walStorage?.toRequest() ?? storage;
+  const walVolume = walStorage?._toRequest() ?? storage;
   const tooLarge = ['min_wal_size', 'max_wal_size'].find((name) => settingBytes(name, MIB) >= walVolume.bytes);
   if (walStorage && tooLarge) {
     const problem = 'CloudNativePG refuses a value that is not below the size of walStorage';

@@ -38,7 +38,7 @@ export function serverSettings(
   const { config = {}, backup, walStorage } = options;
   const [memoryMebibytes, diskMebibytes] = [memoryBytes / MIB, request.storage.bytes / MIB];
   // The WAL may use half of a volume that also has the data.
-  const walMebibytes = walStorage ? walStorage.toRequest().bytes / MIB : diskMebibytes / 2;
+  const walMebibytes = walStorage ? walStorage._toRequest().bytes / MIB : diskMebibytes / 2;
   const hasOperator = request.operatorName !== undefined;
   // PostgreSQL's manual suggests a quarter. The page cache uses what the processes leave.
   const sharedBuffers = config.shared_buffers ?? `${Math.floor(memoryMebibytes / 4)}MB`;

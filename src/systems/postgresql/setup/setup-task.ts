@@ -12,7 +12,7 @@ import { PostgresDatabase } from '../postgres-database';
 import { PostgresUser } from '../postgres-user';
 import { script } from '../scripts';
 import { SetupDeclarations, setupFiles } from './setup-sql';
-import { FilePlan, PolicyRule, TaskPlan, TaskKind, WorkloadPlan } from '../../../core/plan';
+import { FilePlan, ApiPermission, TaskPlan, TaskKind, WorkloadPlan } from '../../../core/plan';
 import { MIB } from '../../../core/props/bytes';
 import { majorOf } from '../../../core/props/version';
 import { contentHash } from '../../../render/builtin/content-hash';
@@ -64,7 +64,7 @@ export type SetupServer = Required<
   readonly openClusterScript?: string;
   /** The SQL files, and any other files that psql needs for this server. */
   readonly sql: FilePlan[];
-  readonly permissions?: PolicyRule[];
+  readonly permissions?: ApiPermission[];
   readonly createdSecrets?: string[];
 };
 
@@ -79,7 +79,7 @@ function primarySiteTask(plan: WorkloadPlan, setup: SetupOptions): TaskPlan {
   const sql = setupFiles({ ...setup, hasExporter }, majorOf(plan.version));
   const server = {
     image,
-    runAsUser: runAsUser,
+    runAsUser,
     sql,
     ...(hasOperator ? operatorSetupServer(plan, setup) : builtinSetupServer(plan, initializeAgain)),
   };

@@ -23,7 +23,7 @@ function isSameLocation(one: ObjectStoreRequest, other: ObjectStoreRequest): boo
 
 /** @throws if the sites would write into one folder, or a site would read another folder than the other site writes */
 export function checkSiteStores(path: string, sites: PostgresSiteOptions[]): void {
-  const stores = sites.map(({ store }) => store.toRequest().objects!);
+  const stores = sites.map(({ store }) => store._toRequest().objects!);
   if (isSameLocation(stores[0], stores[1])) {
     refuse({
       path,
@@ -33,7 +33,7 @@ export function checkSiteStores(path: string, sites: PostgresSiteOptions[]): voi
     });
   }
   for (const [index, { name, remoteAccess }] of sites.entries()) {
-    const remoteStore = remoteAccess === undefined ? stores[index] : remoteAccess.toRequest().objects!;
+    const remoteStore = remoteAccess === undefined ? stores[index] : remoteAccess._toRequest().objects!;
     if (formatStoreFolder(remoteStore) === formatStoreFolder(stores[index])) continue;
     refuse({
       path,
@@ -47,7 +47,7 @@ export function checkSiteStores(path: string, sites: PostgresSiteOptions[]): voi
 
 /** @throws if the cluster would write its backups where the other site does not read them */
 export function checkIsSiteStore(path: string, site: PostgresSite, declared: ObjectStore): void {
-  const [actual, expected] = [declared, site.store].map((store) => store.toRequest().objects!);
+  const [actual, expected] = [declared, site.store].map((store) => store._toRequest().objects!);
   if (isSameLocation(actual, expected)) return;
   refuse({
     path,
@@ -66,7 +66,7 @@ export function resolveOtherSiteStore(
   { platform, identityAnnotations }: SitePlan,
 ): ObjectStoreRequest {
   const { name, store, _otherSite: other } = site;
-  const [ownStore, remoteStore] = [store, other.remoteAccess ?? other.store].map((each) => each.toRequest().objects!);
+  const [ownStore, remoteStore] = [store, other.remoteAccess ?? other.store].map((each) => each._toRequest().objects!);
   // With remoteAccess the user states that it works, for example through the other provider's webhook.
   const unsupportedAnnotation = Object.keys(remoteStore.identity?.annotations ?? {}).find(
     (key) => identityAnnotations && !identityAnnotations.includes(key),

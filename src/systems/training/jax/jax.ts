@@ -38,7 +38,7 @@ export class Jax {
 class JaxFramework implements ITrainingFramework {
   constructor(private readonly nodes: number) {}
 
-  public plan(request: TrainingRequest): WorkloadPlan {
+  public _plan(request: TrainingRequest): WorkloadPlan {
     const { nodes } = this;
     const launcher = parseLauncher(request.command);
     if (launcher.by === 'torchrun' && request.command[0].endsWith('torchrun')) {

@@ -15,7 +15,7 @@ import { parseLauncher } from '../../../workloads/training/launcher';
 /**
  * Options of an elastic job, in which nodes can join and leave.
  */
-export interface ElasticOptions {
+export interface PyTorchElasticOptions {
   /** The smallest number of nodes with which the job continues: from 1 to `nodes`. */
   readonly minNodes: number;
   /**
@@ -29,7 +29,7 @@ export interface ElasticOptions {
 /**
  * Options of distributed training. Each node is a pod with one or more processes.
  */
-export interface DistributedOptions {
+export interface PyTorchDistributedOptions {
   /** The number of nodes, 1 or more. In an elastic job, this is the largest number. */
   readonly nodes: number;
   /**
@@ -42,7 +42,7 @@ export interface DistributedOptions {
    * Makes the job elastic: it continues while nodes join and leave.
    * @default - not elastic: the job needs all nodes
    */
-  readonly elastic?: ElasticOptions;
+  readonly elastic?: PyTorchElasticOptions;
   /**
    * The version of PyTorch in the image, such as `2.12` or `2.6.0+cu124`. Before 2.12, torchrun kills its processes 30
    * seconds after the stop signal.
@@ -92,7 +92,7 @@ export class PyTorch {
    * Distributed training. All nodes connect to the address of the first node, which never changes.
    * @throws if `nodes` is less than 1, or less than `elastic.minNodes`
    */
-  public static distributed(options: DistributedOptions): ITrainingFramework {
+  public static distributed(options: PyTorchDistributedOptions): ITrainingFramework {
     const path = 'PyTorch.distributed';
     const { processesPerNode, elastic } = options;
     const nodes = checkWholeNumber(path, 'nodes', options.nodes, 1);
@@ -126,7 +126,7 @@ function supportsShutdownTimeout(path: string, version?: string): boolean | unde
 function resolveElastic(
   path: string,
   nodes: number,
-  { minNodes, maxRestarts = DEFAULT_MAX_RESTARTS }: ElasticOptions,
+  { minNodes, maxRestarts = DEFAULT_MAX_RESTARTS }: PyTorchElasticOptions,
 ): ElasticPlan {
   checkWholeNumber(path, 'elastic.minNodes', minNodes, 1);
   if (minNodes > nodes) {
@@ -154,7 +154,7 @@ class PyTorchFramework implements ITrainingFramework {
     private readonly hasShutdownTimeout?: boolean,
   ) {}
 
-  public plan(request: TrainingRequest): WorkloadPlan {
+  public _plan(request: TrainingRequest): WorkloadPlan {
     const { nodes, elastic } = this;
     const devices = Object.values(request.resources.extendedResources ?? {}).reduce(
       (sum, count) => sum + Number(count),

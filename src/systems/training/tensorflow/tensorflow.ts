@@ -13,7 +13,7 @@ import { checkNoTorchrun } from '../pytorch/launchers';
 /**
  * Options of synchronous training.
  */
-export interface MultiWorkerOptions {
+export interface TensorFlowMultiWorkerOptions {
   /** The number of workers, 1 or more. The first worker also writes the checkpoints. */
   readonly workers: number;
 }
@@ -22,7 +22,7 @@ export interface MultiWorkerOptions {
  * Options of training with parameter servers. A chief coordinates the workers, and the parameter servers store the
  * variables of the model.
  */
-export interface ParameterServerOptions {
+export interface TensorFlowParameterServerOptions {
   /** The number of workers, 1 or more. */
   readonly workers: number;
   /** The number of parameter servers, 1 or more. */
@@ -60,7 +60,7 @@ export class TensorFlow {
    * Synchronous training: `tf.distribute.MultiWorkerMirroredStrategy`. The job is done when all workers are done.
    * @throws if there are no workers
    */
-  public static multiWorker(options: MultiWorkerOptions): ITrainingFramework {
+  public static multiWorker(options: TensorFlowMultiWorkerOptions): ITrainingFramework {
     const workers = checkWholeNumber('TensorFlow.multiWorker', 'workers', options.workers, 1);
     return new TensorFlowFramework('multi-worker', [{ name: 'worker', replicas: workers }], SuccessPolicy.ALL, {});
   }
@@ -71,7 +71,7 @@ export class TensorFlow {
    * themselves. In a Kubernetes Job, this needs Kubernetes 1.31.
    * @throws if there are no workers, or no parameter servers
    */
-  public static parameterServer(options: ParameterServerOptions): ITrainingFramework {
+  public static parameterServer(options: TensorFlowParameterServerOptions): ITrainingFramework {
     const path = 'TensorFlow.parameterServer';
     const tasks = [
       { name: 'chief', replicas: 1 },
@@ -114,7 +114,7 @@ class TensorFlowFramework implements ITrainingFramework {
     private readonly resourcesByRole: Record<string, PodResources>,
   ) {}
 
-  public plan(request: TrainingRequest): WorkloadPlan {
+  public _plan(request: TrainingRequest): WorkloadPlan {
     const { extendedResources, ...withoutDevices } = request.resources;
     const roleOverrides = (resources: PodResources): Pick<RolePlan, 'resources' | 'pod'> => ({
       resources: {

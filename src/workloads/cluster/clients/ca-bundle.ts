@@ -120,7 +120,7 @@ function addBundleAtSynthesis(object: ApiObject, bundle: Bundle): void {
  * this pod needs it.
  */
 function addInitContainer(object: ApiObject, add: (spec: k8s.PodSpec, security: k8s.SecurityContext) => boolean): void {
-  const site = Platform.of(object).toSite();
+  const site = Platform.of(object)._toSite();
   const pullSecrets = site.pods?.imagePullSecrets ?? [];
   const security = withoutAssignedIds(site, {
     runAsNonRoot: true,

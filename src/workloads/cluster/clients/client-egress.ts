@@ -47,7 +47,7 @@ export class ClientEgress {
   public allow({ peer, namespaceName, name, inForeignNamespace, destinations }: ClientPods, ports: number[]): void {
     const { cluster } = this;
     const inClusterNamespace = namespaceName === cluster.namespaceName;
-    const clientPlatformEgress = inForeignNamespace ? undefined : Platform._appliedTo(peer)?.toSite().egress;
+    const clientPlatformEgress = inForeignNamespace ? undefined : Platform._appliedTo(peer)?._toSite().egress;
     const egress = clientPlatformEgress ?? (inClusterNamespace ? this.site.egress : undefined);
     if (!egress) return;
     const podSelector = toKubeLabelSelector(peer.toPodSelector()!.toPodSelectorConfig());

@@ -1,6 +1,7 @@
 import { IConstruct } from 'constructs';
-import { DatabaseFlow, JdbcAccess } from '../../../core/flow';
+import { DatabaseFlow } from '../../../core/flow';
 import { FlowClient, FlowConnection, SinkUse } from '../../../core/flow/flow-client';
+import { JdbcAccess } from '../../../core/flow/flow-database';
 import { refuse } from '../../../core/guarantees/message';
 import { FlowDirection, FlowEnd } from '../../../core/plan';
 

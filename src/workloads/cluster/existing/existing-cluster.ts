@@ -9,15 +9,7 @@ import { EXISTING_LABEL, ExistingLevel, ExistingMarker, existingMarkerName } fro
 import { replaceImage } from '../../../core/manifests/image-fields';
 import type * as k8s from '../../../core/manifests/k8s';
 import { PlainObject } from '../../../core/manifests/write/plain-object';
-import {
-  ConflictPlan,
-  DestinationPlan,
-  Failure,
-  MechanismPlan,
-  GuaranteeFacts,
-  TaskPlan,
-  WorkloadPlan,
-} from '../../../core/plan';
+import { ConflictPlan, DestinationPlan, Failure, GuaranteeFacts, TaskPlan, WorkloadPlan } from '../../../core/plan';
 import { resolveSite } from '../../../core/platform/construct-site';
 import { withPlatformDefaults } from '../../../core/platform/defaults';
 import { resolveAcceptedRisks, requireChartNamespace, resolveConstructName } from '../../../core/props/construct';
@@ -147,11 +139,6 @@ export class ExistingCluster extends Construct {
   /** The destinations of the clients' egress rules. */
   public get destinations(): DestinationPlan[] {
     return this.server.destinations;
-  }
-
-  /** By this property, grants to a whole chart recognize the Jobs of the library and omit them. */
-  public get mechanism(): MechanismPlan {
-    return this.workload.mechanism;
   }
 
   public addTask(name: string, produce: () => TaskPlan): void {

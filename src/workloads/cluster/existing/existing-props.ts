@@ -32,7 +32,7 @@ export interface LoginSecret {
 /**
  * How clients reach a server that this program does not declare, apart from its address.
  */
-export interface ExistingServerProps {
+export interface ServerAccessOptions {
   /**
    * The certificate authority (CA) with which clients verify the server: `ServerCa.publicRoots()`,
    * `ServerCa.fromSecret()` or `ServerCa.fromPem()`.
@@ -63,7 +63,7 @@ export interface ExistingServerProps {
  * Your statement of the guarantees of an existing system. The rule of delivery relies on it; the library can't check
  * it.
  */
-export interface StatedGuarantees {
+export interface ExistingClusterGuarantees {
   /**
    * The largest failure during which the system keeps serving.
    * @default Failure.NONE
@@ -79,7 +79,7 @@ export interface StatedGuarantees {
 /**
  * Properties of `existing()` of all clusters.
  */
-export interface ExistingClusterProps extends ExistingServerProps {
+export interface ExistingClusterProps extends ServerAccessOptions {
   /**
    * The system's name in this program. It is the first part of all object names, and the last part of the folder with
    * the clients' files.
@@ -90,7 +90,7 @@ export interface ExistingClusterProps extends ExistingServerProps {
    * The guarantees of the system, for jobs that have its databases or topics in `reads` or `writes`.
    * @default - none is assumed
    */
-  readonly guarantees?: StatedGuarantees;
+  readonly guarantees?: ExistingClusterGuarantees;
   /**
    * Rules that may be violated, each with a reason. The manifests contain them.
    * @default - none

@@ -1,6 +1,6 @@
 import { isIP } from 'net';
 import { Construct } from 'constructs';
-import { ExistingServerProps, LoginSecret } from './existing-props';
+import { ServerAccessOptions, LoginSecret } from './existing-props';
 import { checkSecretKey, resolveSecretName } from './secret-reference';
 import { refuse } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
@@ -65,7 +65,7 @@ export class ExistingServer {
   constructor(
     private readonly scope: Construct,
     private readonly description: ServerDescription,
-    props: ExistingServerProps,
+    props: ServerAccessOptions,
   ) {
     const { hosts, ports } = description;
     this.path = scope.node.path;
@@ -158,7 +158,7 @@ export class ExistingServer {
     return { host: other.host, ports: [other.port], addresses };
   }
 
-  private resolveTrust({ ca, plaintext }: ExistingServerProps): Trust {
+  private resolveTrust({ ca, plaintext }: ServerAccessOptions): Trust {
     const { path } = this;
     const what = this.propPath('ca');
     if (plaintext === true) {

@@ -7,7 +7,7 @@ export function dataVolume(path: string, { bytes, persistent, retain, storageCla
     name: 'data',
     path,
     bytes,
-    persistent: persistent,
+    persistent,
     ...(persistent && { retain }),
     storageClass,
   };

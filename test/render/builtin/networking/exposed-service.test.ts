@@ -112,7 +112,7 @@ test('an exposed endpoint and an internal one can not share a Service', () => {
 
 describe('a load balancer', () => {
   const on = (platform: Platform, change: Partial<ExposurePlan> = {}) =>
-    annotations(exposed(balanced(change), {}, { loadBalancers: platform.toSite().loadBalancers }));
+    annotations(exposed(balanced(change), {}, { loadBalancers: platform._toSite().loadBalancers }));
   const aks = Platform.aks({ region: 'eastus' });
   const eks = Platform.eks({ region: 'us-east-1', storageClass: 'gp3' });
   const gke = Platform.gke({ region: 'us-central1' });
@@ -169,7 +169,7 @@ test.each([
       balanced({ annotations: { 'networking.gke.io/load-balancer-type': 'External' } }),
       {},
       {
-        loadBalancers: Platform.gke({ region: 'us-central1' }).toSite().loadBalancers,
+        loadBalancers: Platform.gke({ region: 'us-central1' })._toSite().loadBalancers,
       },
     ),
     'annotation networking.gke.io/load-balancer-type of endpoint outside: got "External", expected "Internal"',

@@ -1,12 +1,12 @@
 import { App, Chart } from 'cdk8s';
-import { PolicyRule, TaskKind, WorkloadPlan } from '../../../../src/core/plan';
+import { ApiPermission, TaskKind, WorkloadPlan } from '../../../../src/core/plan';
 import { BuiltinWorkload } from '../../../../src/render/builtin/builtin-workload';
 import { cache } from '../../../fixtures/plans';
 
-const lease: PolicyRule = { apiGroup: 'coordination.k8s.io', resource: 'leases', verbs: ['create'] };
-const secrets: PolicyRule = { apiGroup: '', resource: 'secrets', verbs: ['get'] };
+const lease: ApiPermission = { apiGroup: 'coordination.k8s.io', resource: 'leases', verbs: ['create'] };
+const secrets: ApiPermission = { apiGroup: '', resource: 'secrets', verbs: ['get'] };
 
-function rights(permissions: PolicyRule[]): string[] {
+function rights(permissions: ApiPermission[]): string[] {
   const plan: WorkloadPlan = {
     ...cache(),
     components: cache().components.map((component) => ({ ...component, permissions })),

@@ -97,7 +97,7 @@ test('a capture has no connector at a replica site, and its slot does not move t
     return declared;
   }
   const [before, after] = [PostgresPrimary.at('east'), PostgresPrimary.failover('west')].map(east);
-  expect([before, after].map(({ connect }) => connect.plan.contents?.length)).toEqual([1, undefined]);
+  expect([before, after].map(({ connect }) => connect._plan.contents?.length)).toEqual([1, undefined]);
   expect(checked(before.chart, after.chart)).toEqual(stopped('the slot does not move to west'));
 });
 

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { CONFLUENT, declare, variablesOf } from './declare';
 import { confluentMarkdown } from '../../../../build/mechanisms-md';
 import { KafkaClusterProps } from '../../../../src';
+import { PlannedWorkload } from '../../../../src/render/planned-workload';
 import { STRIMZI } from '../strimzi/declare';
 
 type Declared = ReturnType<typeof declare>;
@@ -50,7 +51,7 @@ describe('one program has on built-in objects, Strimzi and Confluent', () => {
 
   test('the same grants', () => {
     const all = onAll(shop);
-    const [builtin, strimzi, confluent] = all.map(({ cluster }) => cluster.plan.principals);
+    const [builtin, strimzi, confluent] = all.map(({ cluster }) => cluster._plan.principals);
     expect(builtin!.map(({ name, rights }) => [name, rights.length])).toEqual([
       ['web', 1],
       ['billing', 2],
@@ -79,7 +80,9 @@ describe('one program has on built-in objects, Strimzi and Confluent', () => {
   });
 
   test('the same list of operations', () => {
-    const [builtin, ...others] = onAll(({ cluster }) => cluster.mechanism.operations.map(({ name }) => name));
+    const [builtin, ...others] = onAll(({ cluster }) =>
+      PlannedWorkload.findFor(cluster)!.mechanism.operations.map(({ name }) => name),
+    );
     expect(others).toEqual([builtin, builtin]);
   });
 });

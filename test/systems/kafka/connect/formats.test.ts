@@ -57,7 +57,7 @@ describe('a NULL in a column with a default', () => {
     const { chart, events, capture } = captured({ options: { config: SCHEMAS } });
     const other = new KafkaConnect(chart, 'sinks', { kafka: events, replicas: 2, config: SCHEMAS });
     other.addConnector('sink', { ...SINK, reads: [capture.topic('public.orders')] });
-    expect(other.plan.contents![0].settings).toMatchObject({
+    expect(other._plan.contents![0].settings).toMatchObject({
       ...SCHEMAS,
       'value.converter': JSON_CLASS,
       [REPLACES]: 'false',

@@ -74,7 +74,7 @@ describe('a mirror', () => {
   });
 
   test('needs no connector for positions without groups', () => {
-    expect(mirrored({ groups: [] }).connect.plan.contents!.map(({ name }) => name)).toEqual(['from-old']);
+    expect(mirrored({ groups: [] }).connect._plan.contents!.map(({ name }) => name)).toEqual(['from-old']);
   });
 
   test('reads another site at its external address, as a user of that site', () => {

@@ -105,7 +105,7 @@ test('operations refer to existing alerts, and each alert belongs to an operatio
 });
 
 test('alerts that must not fire during maintenance have a delay that is longer than the longest grace period', () => {
-  const longest = Math.max(...cluster().plan.components.map(({ termination }) => termination!.gracePeriodSeconds));
+  const longest = Math.max(...cluster()._plan.components.map(({ termination }) => termination!.gracePeriodSeconds));
   for (const name of ['KafkaUnderReplicated', 'KafkaBrokersFenced', 'KafkaMembersSilent']) {
     expect([name, all.find((alert) => alert.name === name)!.forSeconds > longest]).toEqual([name, true]);
   }

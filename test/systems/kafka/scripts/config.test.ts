@@ -33,7 +33,7 @@ function config(
 }
 function run(declared: string[], more: Record<string, string> = {}) {
   const { files } = configTask(
-    { name: 'events', namespaceName: 'orders', image: 'kafka', plaintext: false, site: Platform.onPrem().toSite() },
+    { name: 'events', namespaceName: 'orders', image: 'kafka', plaintext: false, site: Platform.onPrem()._toSite() },
     {},
   );
   job.write('files/live-settings.txt', files.find(({ name }) => name === 'live-settings.txt')!.content);

@@ -79,7 +79,7 @@ describe('a dynamic setting', () => {
 
   test('is in the plan with all other settings, because some renderers separate them on their own', () => {
     const { cluster, properties } = declare({ 'log.retention.ms': '86400000' });
-    expect(cluster.plan.components[1].settings).toHaveProperty(['log.retention.ms'], '86400000');
+    expect(cluster._plan.components[1].settings).toHaveProperty(['log.retention.ms'], '86400000');
     expect(properties).not.toContain('log.retention.ms');
   });
 
@@ -115,7 +115,7 @@ test('min.insync.replicas is in server.properties and in the Job, because a clus
 
 test('the Job is also rendered without declared settings', () => {
   expect(declare().environment.SETTINGS).toBe(DERIVED + CONNECTIONS);
-  expect(declare().cluster.plan.tasks.find((task) => task.name === 'config')).toMatchObject({
+  expect(declare().cluster._plan.tasks.find((task) => task.name === 'config')).toMatchObject({
     exclusive: true,
     fatalExitCodes: [3],
   });

@@ -10,7 +10,7 @@ function declared(props: Partial<KafkaClusterProps>): KafkaCluster {
     ...props,
   });
 }
-const task = (props: Partial<KafkaClusterProps>) => declared(props).plan.tasks.find((t) => t.name === 'rebalance')!;
+const task = (props: Partial<KafkaClusterProps>) => declared(props)._plan.tasks.find((t) => t.name === 'rebalance')!;
 
 test('the rebalance task always exists and includes all brokers', () => {
   expect(task({}).environment).toMatchObject({ BROKERS: '0 1 2 3 4' });

@@ -17,6 +17,7 @@ import {
   StrimziOperatorProps,
 } from '../../../../src';
 import { run } from '../../../../src/cli/main';
+import { PlannedWorkload } from '../../../../src/render/planned-workload';
 import { DRAIN_CLEANER } from '../../../../src/systems/kafka/strimzi/drain-cleaner/release';
 import { drainCleaner, strimzi, vendored } from '../../../operators/vendor/stand-ins';
 
@@ -134,7 +135,9 @@ describe('a Kafka cluster with the Drain Cleaner', () => {
       guarantees: { survives: Failure.ZONE },
       operator,
     });
-    expect(cluster.mechanism.operations.find(({ name }) => name === 'safe drain')).toMatchObject({
+    expect(
+      PlannedWorkload.findFor(cluster)!.mechanism.operations.find(({ name }) => name === 'safe drain'),
+    ).toMatchObject({
       automation: 'automatic',
     });
     expect(chart.toJson().find(({ kind }: any) => kind === 'Kafka').spec.kafka.template.podDisruptionBudget).toEqual({

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { declare } from './declare';
 import { mechanismsMarkdown } from '../../../../build/mechanisms-md';
 import { KafkaAuthentication, KafkaClusterProps } from '../../../../src';
+import { PlannedWorkload } from '../../../../src/render/planned-workload';
 
 /** Runs the same program with Strimzi and with built-in objects. */
 function both<T>(
@@ -22,7 +23,7 @@ const shop = ({ cluster, workload, objects, object }: ReturnType<typeof declare>
 
 describe('the same declaration has on Strimzi and on built-in objects', () => {
   test('the same plan, with the same guarantees, groups, endpoints, topics and rights', () => {
-    const plan = both((declared) => shop(declared).cluster.plan);
+    const plan = both((declared) => shop(declared).cluster._plan);
     const { tasks, certificates, ...same } = plan.builtin;
     expect(plan.strimzi).toMatchObject(JSON.parse(JSON.stringify(same)));
     expect(plan.strimzi.contents).toEqual([{ name: 'orders', pieces: 12, copies: 3 }]);
@@ -76,7 +77,7 @@ describe('the same declaration has on Strimzi and on built-in objects', () => {
 });
 
 test('Strimzi and built-in objects list the same operations, each with its source', () => {
-  const { strimzi, builtin } = both(({ cluster }) => cluster.mechanism);
+  const { strimzi, builtin } = both(({ cluster }) => PlannedWorkload.findFor(cluster)!.mechanism);
   expect([strimzi.name, builtin.name]).toEqual(['strimzi 1.2.0', 'built-in objects']);
   expect(strimzi.operations.map(({ name }) => name)).toEqual(builtin.operations.map(({ name }) => name));
   for (const { how, source } of [...strimzi.operations, ...builtin.operations]) {

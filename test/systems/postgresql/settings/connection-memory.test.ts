@@ -35,7 +35,7 @@ function warningOf(mebibytes: number | undefined, props: Partial<PostgresCluster
   return warnings.split('\n').find((line) => line.includes('max_connections'));
 }
 
-const connectionsOf = (db: PostgresCluster) => db.plan.components[0].settings!.max_connections;
+const connectionsOf = (db: PostgresCluster) => db._plan.components[0].settings!.max_connections;
 
 test.each<[string, number, Partial<PostgresClusterProps>, string | undefined]>([
   ['the smallest server', 128, {}, '10'],

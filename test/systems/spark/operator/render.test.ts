@@ -1,4 +1,5 @@
 import { Duration } from 'cdk8s';
+import { IConstruct } from 'constructs';
 import {
   BatchJobProps,
   FlinkApplication,
@@ -8,6 +9,7 @@ import {
   SparkOperator,
   Volcano,
 } from '../../../../src';
+import { PlannedWorkload } from '../../../../src/render/planned-workload';
 import { driverOf, find, manifestsOf, OPERATOR as operator, python, report, sessions } from '../declare';
 
 const FLUX_APPLY = 'kustomize.toolkit.fluxcd.io/ssa';
@@ -134,8 +136,8 @@ describe("Kueue adds a flavor's tolerations to those of an application", () => {
 });
 
 test('jobs and streams have the same operations on both ways', () => {
-  const names = ({ mechanism }: { mechanism: { operations: { name: string }[] } }) =>
-    mechanism.operations.map(({ name }) => name);
+  const names = (construct: IConstruct) =>
+    PlannedWorkload.findFor(construct)!.mechanism.operations.map(({ name }) => name);
   expect([names(report({ operator })), names(sessions({ operator }))]).toEqual([names(report()), names(sessions())]);
 });
 

@@ -298,7 +298,7 @@ describe('an option that the controller does not support is refused, and the err
 });
 
 describe('a plan that does not come from a TrainingJob is refused', () => {
-  const planned = (): WorkloadPlan => (training('workers', operator).node.findChild('mnist') as TrainingJob).plan;
+  const planned = (): WorkloadPlan => (training('workers', operator).node.findChild('mnist') as TrainingJob)._plan;
 
   test('if it is not a training job', () => {
     const [{ ranks: _, ...component }] = planned().components;

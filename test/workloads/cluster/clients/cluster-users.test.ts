@@ -24,7 +24,7 @@ test('a grant of another engine than Kafka creates a user with a password, mount
   ]);
   expect(find('ConfigMap', 'audit-shop-client').data).toEqual({ url: 'log://shop@audit.orders.svc:7000' });
   expect(find('NetworkPolicy', 'audit-client-shop').spec.ingress[0].ports).toEqual([{ port: 7000, protocol: 'TCP' }]);
-  expect(log.plan.principals).toMatchObject([
+  expect(log._plan.principals).toMatchObject([
     { name: 'shop', credentials: 'password', rights: [{ name: 'logins' }, { name: 'payments' }] },
   ]);
 });

@@ -24,7 +24,7 @@ const texts = (files: Record<string, string>): Props => ({ files: [TrainingFiles
 const directory = (...args: Parameters<typeof TrainingFiles.fromDirectory>): Props => ({
   files: [TrainingFiles.fromDirectory(...args)],
 });
-const pathsOf = (job: TrainingJob) => job.plan.components[0].workingFiles!.files.map(({ path }) => path);
+const pathsOf = (job: TrainingJob) => job._plan.components[0].workingFiles!.files.map(({ path }) => path);
 const hasFiles = ({ kind, metadata }: any) => kind === 'ConfigMap' && metadata.name.endsWith('-files');
 const configMapOf = (job: TrainingJob) => Testing.synth(Chart.of(job)).find(hasFiles);
 const podsOf = (job: TrainingJob): any[] => templatesOf(job).map(({ spec }) => spec);

@@ -1,7 +1,7 @@
 import { join } from 'path';
 import { medusaFolder } from './medusa';
 import { podPrefix } from './names';
-import { PolicyRule, TaskPlan, WorkloadPlan } from '../../../../core/plan';
+import { ApiPermission, TaskPlan, WorkloadPlan } from '../../../../core/plan';
 import { withoutUndefined } from '../../../../core/plan/absent';
 import { strippedScriptReader } from '../../../../core/script/script-folder';
 import { partName } from '../../../../render/builtin/names';
@@ -61,7 +61,7 @@ function needsRestoreRecord({ name, backup, restore }: WorkloadPlan): boolean {
 }
 
 /** Returns the RBAC permissions of the setup task for Medusa's resources. `create` can't be limited to a name. */
-function medusaPermissions(plan: WorkloadPlan): PolicyRule[] {
+function medusaPermissions(plan: WorkloadPlan): ApiPermission[] {
   const apiGroup = 'medusa.k8ssandra.io';
   return [
     { apiGroup, resource: 'medusabackups', verbs: ['list'] },

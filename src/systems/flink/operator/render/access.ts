@@ -1,5 +1,5 @@
 import type * as k8s from '../../../../core/manifests/k8s';
-import { ComponentPlan, PolicyRule, WorkloadPlan } from '../../../../core/plan';
+import { ComponentPlan, ApiPermission, WorkloadPlan } from '../../../../core/plan';
 import { objectMetadata } from '../../../../render/builtin/manifest';
 import { partName, selectorLabels } from '../../../../render/builtin/names';
 import { componentEgressSource, EgressSource } from '../../../../render/builtin/networking/egress/policy';
@@ -14,7 +14,7 @@ const ALL_VERBS = ['create', 'delete', 'get', 'list', 'patch', 'update', 'watch'
  * Source: jobRbacRules in
  * https://github.com/apache/flink-kubernetes-operator/blob/release-1.15.0/helm/flink-kubernetes-operator/templates/rbac/_helpers.tpl
  */
-export function jobManagerPermissions(standalone: boolean, permissions: PolicyRule[] = []): PolicyRule[] {
+export function jobManagerPermissions(standalone: boolean, permissions: ApiPermission[] = []): ApiPermission[] {
   // the operator generates the cluster ID, so the ConfigMaps don't have the names in the plan
   if (standalone) return permissions.length > 0 ? [{ apiGroup: '', resource: 'configmaps', verbs: ALL_VERBS }] : [];
   return [

@@ -4,7 +4,7 @@ import { monitoringObjects } from './monitoring';
 import { confluentNetworkPolicy } from './network-policy';
 import { brokersHost, restClass } from './topics';
 import type * as k8s from '../../../../core/manifests/k8s';
-import { ComponentPlan, PolicyRule, WorkloadPlan } from '../../../../core/plan';
+import { ComponentPlan, ApiPermission, WorkloadPlan } from '../../../../core/plan';
 import { withPruneProtection } from '../../../../operators/custom-resources/prune-protection';
 import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
 import { partName, serviceAccountName } from '../../../../render/builtin/names';
@@ -15,7 +15,7 @@ import { freeSpaceScripts } from '../../server/full-volumes';
 import { CLIENTS_LISTENER } from '../../server/listeners';
 
 /** The brokers' init container reads its pod, and the zone of its node. The operator's chart does not grant this. */
-const RACK_PERMISSIONS: PolicyRule[] = [
+const RACK_PERMISSIONS: ApiPermission[] = [
   { apiGroup: '', resource: 'pods', verbs: ['get', 'list'] },
   { apiGroup: '', resource: 'nodes', verbs: ['get', 'list'], clusterWide: true },
 ];

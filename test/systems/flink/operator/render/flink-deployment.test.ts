@@ -12,6 +12,7 @@ import {
   StreamProcessor,
   WorkloadPlan,
 } from '../../../../../src';
+import { PlannedWorkload } from '../../../../../src/render/planned-workload';
 import {
   flinkDeployment,
   FlinkOperatorConfig,
@@ -287,9 +288,9 @@ test('temporary files go to a volume of the pod', () => {
 
 test('the operations report autoscaling as automatic only if it is on', () => {
   const how = (autoscaling?: object) =>
-    (processor({}, {}, { autoscaling }).node.findChild('fraud') as StreamProcessor).mechanism.operations.find(
-      ({ name }) => name === 'autoscaling',
-    )!.automation;
+    PlannedWorkload.findFor(
+      processor({}, {}, { autoscaling }).node.findChild('fraud') as StreamProcessor,
+    )!.mechanism.operations.find(({ name }) => name === 'autoscaling')!.automation;
   expect([how(), how({})]).toEqual(['none', 'automatic']);
 });
 
@@ -408,7 +409,7 @@ describe("a plan that the operator's validator would reject is refused", () => {
     standalone: false,
     settings: {},
   };
-  const planned = (props = {}) => (processor(props).node.findChild('fraud') as StreamProcessor).plan;
+  const planned = (props = {}) => (processor(props).node.findChild('fraud') as StreamProcessor)._plan;
   const changed = (plan: WorkloadPlan, leader: (component: ComponentPlan) => Partial<ComponentPlan>): WorkloadPlan => {
     const [first, ...others] = plan.components;
     return { ...plan, components: [{ ...first, ...leader(first) }, ...others] };

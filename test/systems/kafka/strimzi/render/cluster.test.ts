@@ -11,6 +11,7 @@ import {
   Scrape,
   StrimziOperator,
 } from '../../../../../src';
+import { PlannedWorkload } from '../../../../../src/render/planned-workload';
 import { declare } from '../declare';
 
 describe('a Kafka cluster on Strimzi', () => {
@@ -330,9 +331,11 @@ test('a cluster name with 23 characters is short enough for Strimzi', () => {
 
 test('the operations report drains as automatic only with the Drain Cleaner', () => {
   const drain = (drainCleaner: boolean) =>
-    declare({
-      operator: StrimziOperator.existing({ version: '1.2.0', watches: ['orders'], drainCleaner }),
-    }).cluster.mechanism.operations.find(({ name }) => name === 'safe drain')!.automation;
+    PlannedWorkload.findFor(
+      declare({
+        operator: StrimziOperator.existing({ version: '1.2.0', watches: ['orders'], drainCleaner }),
+      }).cluster,
+    )!.mechanism.operations.find(({ name }) => name === 'safe drain')!.automation;
   expect([drain(true), drain(false)]).toEqual(['automatic', 'helper']);
 });
 
