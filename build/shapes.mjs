@@ -114,10 +114,8 @@ function methodsOf(fqn) {
   return [...[base, ...interfaces].filter(hasMethods).flatMap(methodsOf), ...methods];
 }
 
-/** The calls with which users declare something. The library itself calls the methods that take requests, such as IClusterEngine.describe(). */
 function callsOf(methods) {
-  const declares = ({ parameters = [] }) => !parameters.some(({ type }) => type.fqn?.endsWith('Request'));
-  return Object.fromEntries(methods.filter(declares).map((method) => [method.name, call(method)]));
+  return Object.fromEntries(methods.map((method) => [method.name, call(method)]));
 }
 
 function shapes() {

@@ -1,2 +1,3 @@
-export * from './metrics';
+export { Metrics } from './metrics';
+export type { JmxExporterOptions, MetricsOptions } from './metrics';
 export * from './scrape';

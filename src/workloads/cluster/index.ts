@@ -7,7 +7,6 @@ export * from './data-cluster';
 export { DataStorage } from './data-storage';
 export type { PersistentStorageOptions } from './data-storage';
 export * from './drill-options';
-export type { StorageRequest } from './engine';
 export * from './existing/existing-props';
 export { ServerCa } from './existing/server-ca';
 export * from './own-engine';

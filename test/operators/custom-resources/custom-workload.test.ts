@@ -1,4 +1,5 @@
-import { Credentials, Duty, StreamProcessor, TaskKind } from '../../../src';
+import { Credentials, StreamProcessor } from '../../../src';
+import { Duty, TaskKind } from '../../../src/core/plan';
 import { CustomWorkload } from '../../../src/operators/custom-resources/custom-workload';
 import { processor } from '../../systems/flink/operator/render/declare';
 

@@ -4,7 +4,6 @@ import { cacheChart, cacheController, cacheOperator, cacheResource, cacheVersion
 import {
   Certificates,
   CustomResource,
-  Domain,
   OperatorController,
   OperatorProps,
   Platform,
@@ -12,6 +11,7 @@ import {
   Schema,
   Scrape,
 } from '../../../src';
+import { Domain } from '../../../src/core/plan';
 import { golden } from '../../render/builtin/golden';
 import { structuralFindings } from '../../render/builtin/structure';
 

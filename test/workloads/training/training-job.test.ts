@@ -10,15 +10,14 @@ import {
   ObjectStore,
   Platform,
   PyTorch,
-  QueuePlan,
   Risk,
   Rule,
   SharedVolume,
   TensorFlow,
   TrainingJob,
   TrainingJobProps,
-  WorkloadPlan,
 } from '../../../src';
+import { QueuePlan, WorkloadPlan } from '../../../src/core/plan';
 import { BUILTIN_RENDERER } from '../../../src/render/builtin/builtin-renderer';
 import { PlannedWorkload } from '../../../src/render/planned-workload';
 import { structuralFindings } from '../../render/builtin/structure';

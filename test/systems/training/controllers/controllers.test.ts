@@ -9,8 +9,8 @@ import {
   TrainingJob,
   TrainingOperator,
   Volcano,
-  WorkloadPlan,
 } from '../../../../src';
+import { WorkloadPlan } from '../../../../src/core/plan';
 import { tfJob } from '../../../../src/systems/training/controllers/training-operator/render/tf-job';
 
 const operator = TrainingOperator.existing({ version: '1.9.4' });

@@ -10,10 +10,10 @@ import {
   ServerCa,
   SparkApplication,
   SparkVersion,
-  TaskKind,
   UrlDialect,
   ValkeyCluster,
 } from '../../../../src';
+import { TaskKind } from '../../../../src/core/plan';
 import { ExistingCluster } from '../../../../src/workloads/cluster/existing/existing-cluster';
 import { warningsOf } from '../../../warnings';
 import { deployment, find, mountPaths, postgres, shop, valkey, variables } from '../../grantees/shop';

@@ -2,16 +2,8 @@ import { Duration, Size } from 'cdk8s';
 import { Cpu } from 'cdk8s-plus-27';
 import { stringify } from 'yaml';
 import { deployment, processor, rendered, WITHOUT_STATE } from './declare';
-import {
-  ComponentPlan,
-  FlinkApplication,
-  FlinkVersion,
-  Metrics,
-  Savepoint,
-  SharedVolume,
-  StreamProcessor,
-  WorkloadPlan,
-} from '../../../../../src';
+import { FlinkApplication, FlinkVersion, Metrics, Savepoint, SharedVolume, StreamProcessor } from '../../../../../src';
+import { ComponentPlan, WorkloadPlan } from '../../../../../src/core/plan';
 import { PlannedWorkload } from '../../../../../src/render/planned-workload';
 import {
   flinkDeployment,

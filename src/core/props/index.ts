@@ -1,2 +1,0 @@
-export * from './decision';
-export type { ResourceRequest } from './resources';
