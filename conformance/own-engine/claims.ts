@@ -10,6 +10,18 @@ export const OWN_ENGINE_CLAIMS: readonly Claim[] = [
     [],
     'three members of etcd start at the level restricted, and an admitted client writes with its certificate',
   ),
+  proves(
+    'taken-over',
+    DERIVED,
+    [],
+    "today's manifests restart no member that the last release has installed, and new pods find all keys on its volumes",
+  ),
+  proves(
+    'users',
+    DERIVED,
+    [],
+    "an engine's setup Job creates the users of two clients, one of which may only read, and drops one at a return to the earlier declaration; the server does not restart",
+  ),
   proves('stranger', DERIVED, [], 'a pod that was not admitted reaches no port of a member'),
   proves(
     'rolling-restart',

@@ -2,6 +2,8 @@
 import * as fs from 'fs';
 import * as os from 'os';
 import * as path from 'path';
+import { parseAllDocuments } from 'yaml';
+import { BASELINE, releasedManifests } from '../../test/released/releases';
 import { example } from '../api/examples';
 import { LocalCluster } from '../harness/cluster/cluster';
 import { KubeObject } from '../harness/kubernetes/api';
@@ -35,6 +37,11 @@ export function manifests(): KubeObject[] {
   }
 }
 
+/** Returns the manifests that the baseline wrote for its example, whose engine returned a whole plan. */
+export function releasedInstallation(): KubeObject[] {
+  return releasedManifests(BASELINE, NAME).flatMap(({ text }) => parseAllDocuments(text).map((one) => one.toJS()));
+}
+
 export class OwnEngine {
   public constructor(private readonly cluster: LocalCluster) {}
 
@@ -51,6 +58,33 @@ export class OwnEngine {
     const leads = await Promise.all(members.map((member) => this.isLeader(member)));
     expected(leads.filter(Boolean).length === 1, `the members are not one cluster; they lead: ${leads}`);
     return { ready, ...(await this.readBack(0)) };
+  }
+
+  /** The members are then deleted together, so that the keys can only come from their volumes. */
+  public async takeOver(): Promise<Figures> {
+    const { api } = this.cluster;
+    const uidsOf = async (kind: string) =>
+      (await api.list({ apiVersion: 'v1', kind, namespace: NAME })).map(({ metadata }) => metadata.uid).sort();
+    const identity = async () => (await Promise.all(['Pod', 'PersistentVolumeClaim', 'Secret'].map(uidsOf))).join();
+    await api.applyAll([namespaceOf(NAME), ...releasedInstallation()]);
+    await rolledOut(api, NAME, MEMBERS, PATIENCE_SECONDS);
+    await this.keepsWriting();
+    const before = await identity();
+
+    await api.applyAll(manifests());
+    await rolledOut(api, NAME, MEMBERS, PATIENCE_SECONDS);
+    await this.keepsWriting();
+    expected((await identity()) === before, 'the apply has replaced a pod, a volume or a Secret');
+
+    const former = await this.pods(MEMBERS);
+    await Promise.all(former.map((member) => api.delete({ ...member, apiVersion: 'v1', kind: 'Pod' })));
+    const areReplaced = async () => {
+      const uids = await uidsOf('Pod');
+      return former.every(({ metadata }) => !uids.includes(metadata.uid));
+    };
+    await poll('the members are replaced', areReplaced, { seconds: PATIENCE_SECONDS });
+    await this.keepsWriting();
+    return this.readBack(0);
   }
 
   public stranger(): Promise<Figures> {

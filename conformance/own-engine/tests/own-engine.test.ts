@@ -1,7 +1,8 @@
-// etcd, as examples/own-engine declares it with the public API, keeps its guarantees.
+// etcd, as examples/own-engine declares it with the public API, keeps its guarantees. Another engine has users with passwords.
 import { LocalCluster } from '../../harness/cluster/cluster';
 import { recorder } from '../../harness/record';
 import { OwnEngine } from '../experiments';
+import { usersFollowClients } from '../users';
 
 const record = recorder('own-engine', true);
 let cluster: LocalCluster;
@@ -14,6 +15,13 @@ beforeAll(async () => {
 afterAll(async () => {
   await etcd?.remove();
   cluster?.api.close();
+});
+
+test('the setup Job of an engine creates and drops the users of its clients', () =>
+  record('users', () => usersFollowClients(cluster.api)));
+
+test('an installation of the last release is taken over with its data', async () => {
+  await record('taken-over', () => etcd.takeOver()).finally(() => etcd.remove());
 });
 
 test('etcd is installed, and its client writes', () => record('install', () => etcd.install()));
