@@ -1,7 +1,6 @@
 import { CommonRequest, Declaration, Edit, withGuarantees } from './declaration';
 import { guaranteeEdits, objectiveEdits, zonesEdits } from './edits';
 import { allOf, Fix, fix, fixesOfHint } from './fix';
-import { groupEdits } from './group-edits';
 import { withoutWarnings } from './message';
 import { RULES } from './rules';
 import { RuleDefinition, RuleViolation } from './rules/rule-definition';
@@ -18,13 +17,6 @@ export interface RuleError {
   readonly rule: RuleDefinition;
   readonly violation: RuleViolation;
   readonly plan: WorkloadPlan;
-}
-
-/** A request, and the function that plans it. */
-interface Planner<Request> {
-  readonly request: Request;
-  plan(request: Request): WorkloadPlan;
-  check?(plan: WorkloadPlan): void;
 }
 
 /** Edits that remove an error. */
@@ -44,11 +36,9 @@ export function alternativesInProps(error: RuleError, declaration: Declaration):
     .filter(({ rules }) => rules.some(({ id }) => id === rule.id))
     .map((prop) => prop.edits);
   const inProps = findBestEdits(error, declaration, edits);
-  const mayEditGroup = declaration.hasOwnPlan && hint === undefined && inProps.length === 0;
   const alternatives = [
-    ...(hint === undefined ? statedFixes(violation, declaration) : fixesOfHint(hint)),
+    ...(hint === undefined ? (violation.inProps ?? []) : fixesOfHint(hint)),
     ...inProps,
-    ...(mayEditGroup ? findGroupEdits(error) : []),
     ...(violation.inPlatform ?? []),
     ...findWeakerGuarantees(error, declaration),
   ];
@@ -71,28 +61,21 @@ export function alternativesInPatch(error: RuleError, declaration: Declaration):
   ];
 }
 
-/** Returns the fixes that the rule states. A user's engine lacks the props of the library's systems. */
-function statedFixes({ inProps = [], inPlan }: RuleViolation, { hasOwnPlan }: Declaration): Fix[] {
-  return hasOwnPlan && inPlan ? inPlan : inProps;
-}
-
-function findGroupEdits(error: RuleError): Fix[] {
-  const { violation, plan } = error;
-  if (!violation.group) return [];
-  return findBestEdits(error, { request: plan, plan: (edited) => edited }, groupEdits(plan, violation.group));
-}
-
 /**
  * Returns the edits that remove the error, and leave the fewest others: `replicas: 3` and not 2, if another rule needs
  * three. Edits that break another rule are the last choice.
  *
  * @param lists the edits of each prop
  */
-function findBestEdits<Request>(error: RuleError, planner: Planner<Request>, lists: Edit<Request>[][]): Fix[] {
+function findBestEdits<Request extends CommonRequest>(
+  error: RuleError,
+  declaration: Declaration<Request>,
+  lists: Edit<Request>[][],
+): Fix[] {
   let lastChoice: Fix[] = [];
   for (let size = 1; size <= MAX_EDITS_TOGETHER; size++) {
     const solutions = subsets(lists, size).flatMap((chosen) => {
-      const found = combinations(chosen).flatMap((edits) => tryEdits(error, planner, edits) ?? []);
+      const found = combinations(chosen).flatMap((edits) => tryEdits(error, declaration, edits) ?? []);
       return bestOf(found).slice(0, 1);
     });
     const best = bestOf(solutions).slice(0, size === 1 ? undefined : 1);
@@ -127,18 +110,18 @@ function findWeakerGuarantees(error: RuleError, declaration: Declaration): Fix[]
 }
 
 /** Plans the workload with edits. They are a solution if only the rule's other errors remain, unchanged. */
-function tryEdits<Request>(
+function tryEdits<Request extends CommonRequest>(
   { rule, violation, plan }: RuleError,
-  planner: Planner<Request>,
+  declaration: Declaration<Request>,
   edits: Edit<Request>[],
 ): Solution | undefined {
   const others = findErrors(rule, plan).filter(({ problem }) => problem !== violation.problem);
   const isOther = ({ problem }: RuleViolation) => others.some((other) => other.problem === problem);
   const edited = unlessRefused(() => {
-    const request = edits.reduce((current, edit) => edit.apply(current), planner.request);
-    const editedPlan = planner.plan(request);
+    const request = edits.reduce((current, edit) => edit.apply(current), declaration.request);
+    const editedPlan = declaration.plan(request);
     if (!findErrors(rule, editedPlan).every(isOther)) return undefined;
-    planner.check?.(editedPlan);
+    declaration.check?.(editedPlan);
     return { request, plan: editedPlan };
   });
   if (!edited) return undefined;

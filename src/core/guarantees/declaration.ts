@@ -55,8 +55,6 @@ export interface Declaration<Request extends CommonRequest = any> {
   readonly guarantees: GuaranteeName[];
   /** The edits of its other props. @default - none */
   readonly props?: PropEdits<Request>[];
-  /** Whether the user has written the code that makes the plan, and so can change the plan. @default false */
-  readonly hasOwnPlan?: boolean;
   /** Whether the construct has the prop `acceptedRisks`. @default true */
   readonly acceptsRisks?: boolean;
   /**

@@ -23,7 +23,7 @@ export interface PlanVerification {
 
 /** The origin of a plan, on which the alternatives in its errors depend, and the rules. */
 export interface VerifyOptions {
-  /** The parts that the user can change. @default - the plan itself, and all guarantees */
+  /** The parts that the user can change. @default - all guarantees */
   readonly declaration?: Declaration;
   /** The plan before the user's patches. @default - the plan is not patched */
   readonly unpatched?: WorkloadPlan;
@@ -105,7 +105,7 @@ function unusedRiskWarnings(path: string, { rule, settings }: AcceptedRisk, find
 }
 
 function declarationOfPlan(plan: WorkloadPlan): Declaration {
-  return { ...fixedDeclaration(plan), guarantees: [...CLUSTER_GUARANTEES, 'delivery'], hasOwnPlan: true };
+  return { ...fixedDeclaration(plan), guarantees: [...CLUSTER_GUARANTEES, 'delivery'] };
 }
 
 function listAlternatives(error: RuleError, unpatched: WorkloadPlan, declaration: Declaration): Fix[] {

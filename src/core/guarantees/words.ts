@@ -1,5 +1,5 @@
 import { Fix, fix } from './fix';
-import { Domain, Failure, GroupPlan, GuaranteeFacts, SitePlan, WorkloadPlan } from '../plan';
+import { Failure, GroupPlan, GuaranteeFacts, SitePlan, WorkloadPlan } from '../plan';
 import { storeExample } from './store-example';
 
 /** The interval between checkpoints that a hint suggests, unless the RPO needs a shorter one. */
@@ -15,17 +15,12 @@ export function suggestCheckpointEvery(seconds: number): Fix {
   return fix`write checkpointEvery: Duration.seconds(${seconds})`;
 }
 
-/** The hint for the author of an engine whose work lacks checkpoints, or has too few. */
-export function suggestProgress(seconds = USUAL_CHECKPOINT_SECONDS): Fix {
-  return fix`save checkpoints outside of the pods every ${seconds} s (progress in the plan)`;
-}
-
 /** The hint for the time that the checkpoint of a training takes. */
 export function suggestFasterCheckpoint(seconds: number): Fix {
   return fix`make checkpoints faster, and write takes: Duration.seconds(${seconds})`;
 }
 
-/** The hint for the termination grace period in a plan or a patch. */
+/** The hint for the termination grace period in a patch. */
 export function suggestGracePeriod(seconds: number): Fix {
   return fix`set the grace period to ${seconds} s`;
 }
@@ -33,11 +28,6 @@ export function suggestGracePeriod(seconds: number): Fix {
 /** Names the pods of a group: `broker pods`, or `pods` if the workload has only one kind. */
 export function describeGroupPods(plan: WorkloadPlan, group: GroupPlan, noun = 'pods'): string {
   return plan.components.length === 1 ? noun : `${group.components.join(' and ')} ${noun}`;
-}
-
-/** The hint for the author of an engine to limit the pods of a component in each domain. */
-export function suggestPlacement(component: string, over: Domain, atMost: number): Fix {
-  return fix`place ${component} with { domain: ${formatEnumConstant('Domain', over)}, maxPods: ${atMost}, required: true }`;
 }
 
 /** Returns how a value is written in a program: `Delivery.EXACTLY_ONCE`. */

@@ -167,7 +167,7 @@ export const CASES: Record<string, Case[]> = {
       plan: plan({ guarantees: { ...AT_REST, recoveryPointSeconds: 30 }, groups: [resuming()] }),
       says: [
         'recoveryPoint (RPO) is 30 s, but checkpoints are made every 60 s',
-        'Save checkpoints outside of the pods every 30 s (progress in the plan), or raise the guarantee to recoveryPoint: Duration.seconds(60), or remove guarantees.recoveryPoint',
+        'raise the guarantee to recoveryPoint: Duration.seconds(60), or remove guarantees.recoveryPoint',
       ],
     },
     {
@@ -178,7 +178,7 @@ export const CASES: Record<string, Case[]> = {
       }),
       says: [
         'recoveryPoint (RPO) is 60 s, but no checkpoints are stored outside of the pods',
-        'Save checkpoints outside of the pods every 60 s (progress in the plan), or remove guarantees.recoveryPoint',
+        'remove guarantees.recoveryPoint',
       ],
     },
     {
@@ -285,18 +285,12 @@ export const CASES: Record<string, Case[]> = {
     {
       when: 'no checkpoints',
       plan: plan({ guarantees: AT_REST, groups: [resuming({ progress: { keptOutside: false } })] }),
-      says: [
-        'the pods make no checkpoints, so the loss of one pod discards all work',
-        'Save checkpoints outside of the pods every 60 s (progress in the plan)',
-      ],
+      says: ['the pods make no checkpoints, so the loss of one pod discards all work'],
     },
     {
       when: 'checkpoints on the disks of the pods',
       plan: plan({ guarantees: AT_REST, groups: [resuming({ progress: { keptOutside: false, everySeconds: 60 } })] }),
-      says: [
-        'the pods make a checkpoint every 60 s, but store it locally, so it is lost with them',
-        'Save checkpoints outside of the pods every 60 s (progress in the plan)',
-      ],
+      says: ['the pods make a checkpoint every 60 s, but store it locally, so it is lost with them'],
     },
   ],
   'checkpoint/interruptible': [
@@ -317,7 +311,6 @@ export const CASES: Record<string, Case[]> = {
       }),
       says: [
         'the node pods run on interruptible nodes, but store no checkpoint in an object store or on a shared volume',
-        'Remove interruptible from node',
       ],
     },
     { when: 'spot nodes with an unknown notice period', plan: spot(undefined) },
@@ -327,7 +320,6 @@ export const CASES: Record<string, Case[]> = {
       plan: spot(30),
       says: [
         'the node pods need 40 s for their last checkpoint, but lab removes the node after 30 s, so up to 60 s of work are lost each time',
-        'Remove interruptible from node',
       ],
     },
     {
@@ -335,7 +327,6 @@ export const CASES: Record<string, Case[]> = {
       plan: plan({ components: [member({ interruptible: true })] }),
       says: [
         'the node pods run on interruptible nodes, but store no checkpoint in an object store or on a shared volume',
-        'Remove interruptible from node',
       ],
     },
   ],
@@ -356,10 +347,7 @@ export const CASES: Record<string, Case[]> = {
     {
       when: 'the members are not started together',
       plan: plan({ guarantees: AT_REST, groups: [gang()] }),
-      says: [
-        'the 3 pods can only work together, but no queue or scheduler starts all of them or none',
-        'Start them with a queue or a gang scheduler, and name it in startedTogetherBy',
-      ],
+      says: ['the 3 pods can only work together, but no queue or scheduler starts all of them or none'],
     },
   ],
   'availability/single-point': [
@@ -374,7 +362,7 @@ export const CASES: Record<string, Case[]> = {
       plan: onePod,
       says: [
         'there is only 1 pod, so no other can take over while it is down',
-        'Run 2 node pods, or lower the guarantee to survives: Failure.NONE, and set servesDuringMaintenance: false',
+        'Lower the guarantee to survives: Failure.NONE, and set servesDuringMaintenance: false',
       ],
     },
     {
@@ -382,7 +370,7 @@ export const CASES: Record<string, Case[]> = {
       plan: plan({ components: [member({ replicas: 1 })], groups: [anyWillDo] }),
       says: [
         'there is only 1 pod, so no other can take over while it is down',
-        'Run 2 node pods, or lower the guarantee to survives: Failure.NONE, and set servesDuringMaintenance: false',
+        'Lower the guarantee to survives: Failure.NONE, and set servesDuringMaintenance: false',
       ],
     },
     {
@@ -390,7 +378,7 @@ export const CASES: Record<string, Case[]> = {
       plan: plan({ groups: [copies({ servesWith: 1, takeover: Takeover.SAME_POD })] }),
       says: [
         'none of the 3 pods takes over when another is lost, so the same pod must come back',
-        'Use an agent or an operator that promotes another member, or lower the guarantee to survives: Failure.NONE, and set servesDuringMaintenance: false',
+        'Lower the guarantee to survives: Failure.NONE, and set servesDuringMaintenance: false',
       ],
     },
     {
@@ -398,7 +386,7 @@ export const CASES: Record<string, Case[]> = {
       plan: plan({ guarantees: { survives: Failure.NONE }, groups: [copies({ copies: 2 })] }),
       says: [
         'the pods keep 2 copies of the data and need 2 to serve, so none of them can restart',
-        'Keep 3 copies, or set servesDuringMaintenance: false',
+        'Set servesDuringMaintenance: false',
       ],
     },
   ],
@@ -436,14 +424,14 @@ export const CASES: Record<string, Case[]> = {
     {
       when: 'a node takes one of two copies that are both needed',
       plan: plan({ groups: [copies({ copies: 2 })] }),
-      says: ['the loss of a node may leave 1 of 2 copies of the data, but the pods need 2 to serve', 'Keep 3 copies'],
+      says: ['the loss of a node may leave 1 of 2 copies of the data, but the pods need 2 to serve'],
     },
     {
       when: 'copies are not spread over zones',
       plan: plan({ guarantees: ZONE, components: [member({ replicas: 6, placement: capped(2) })] }),
       says: [
         'the loss of a zone may leave 1 of 3 copies of the data, but the pods need 2 to serve',
-        'Configure the system to spread the copies over zones, or lower the guarantee to survives: Failure.NODE',
+        'Lower the guarantee to survives: Failure.NODE',
       ],
     },
     {
@@ -456,7 +444,7 @@ export const CASES: Record<string, Case[]> = {
       }),
       says: [
         'the loss of a zone may leave 1 of 3 copies of the data, but the pods need 2 to serve',
-        'Keep 4 copies, or lower the guarantee to survives: Failure.NODE',
+        'Lower the guarantee to survives: Failure.NODE',
       ],
     },
     {
@@ -466,12 +454,12 @@ export const CASES: Record<string, Case[]> = {
         components: [member({ replicas: 9, placement: capped(3) })],
         groups: [copies({ copies: 5, servesWith: 3, acknowledgedBy: 3, spreadOver: Domain.ZONE })],
       }),
-      says: ['the loss of a zone may leave 2 of 5 copies of the data, but the pods need 3 to serve', 'Keep 6 copies'],
+      says: ['the loss of a zone may leave 2 of 5 copies of the data, but the pods need 3 to serve'],
     },
     {
       when: 'there are more copies than members',
       plan: plan({ groups: [copies({ copies: 5 })] }),
-      says: ['5 copies of the data need 5 pods, not 3', 'Run 5 node pods, or keep 3 copies'],
+      says: ['5 copies of the data need 5 pods, not 3'],
     },
   ],
   'replication/acknowledged-copies': [
@@ -486,16 +474,13 @@ export const CASES: Record<string, Case[]> = {
       plan: plan({ groups: [copies({ servesWith: 1, acknowledgedBy: 1 })] }),
       says: [
         'a write is acknowledged when it is on 1 pod, so the loss of a node can destroy it',
-        'Make writes wait for 2 copies, or lower the guarantee to survives: Failure.NONE, or set keepsAcknowledgedWrites: false',
+        'Lower the guarantee to survives: Failure.NONE, or set keepsAcknowledgedWrites: false',
       ],
     },
     {
       when: 'more copies must acknowledge than exist',
       plan: plan({ groups: [copies({ acknowledgedBy: 4 })] }),
-      says: [
-        'a write waits for 4 copies, but the pods keep only 3',
-        'Make writes wait for 2 copies, or set keepsAcknowledgedWrites: false',
-      ],
+      says: ['a write waits for 4 copies, but the pods keep only 3', 'Set keepsAcknowledgedWrites: false'],
     },
   ],
   'quorum/majority': [
@@ -511,17 +496,14 @@ export const CASES: Record<string, Case[]> = {
     {
       when: 'one of three voters decides',
       plan: plan({ groups: [voters(3, { servesWith: 1 })] }),
-      says: [
-        'the pods decide with 1 of 3 votes, so two halves can decide differently',
-        'Require the majority, servesWith: 2',
-      ],
+      says: ['the pods decide with 1 of 3 votes, so two halves can decide differently'],
     },
     {
       when: 'a node takes one of two voters',
       plan: plan({ components: [member({ replicas: 2 })], groups: [voters(2)] }),
       says: [
         'the loss of a node may leave 1 of 2 voting pods, but a majority needs 2',
-        'Run 3 node pods, and use 3 voters, or lower the guarantee to survives: Failure.NONE',
+        'Lower the guarantee to survives: Failure.NONE',
       ],
     },
     {
@@ -546,7 +528,7 @@ export const CASES: Record<string, Case[]> = {
       }),
       says: [
         'the loss of a zone may leave 2 of 4 voting pods, but a majority needs 3',
-        'Run 5 node pods, and use 5 voters, or lower the guarantee to survives: Failure.NODE',
+        'Lower the guarantee to survives: Failure.NODE',
       ],
     },
     {
@@ -554,7 +536,7 @@ export const CASES: Record<string, Case[]> = {
       plan: plan({ guarantees: ZONE, components: [member({ placement: capped(2) })], groups: [voters(3)] }),
       says: [
         'the loss of a zone may leave 1 of 3 voting pods, but a majority needs 2',
-        'Place node with { domain: Domain.ZONE, maxPods: 1, required: true }, or lower the guarantee to survives: Failure.NODE',
+        'Lower the guarantee to survives: Failure.NODE',
       ],
     },
     {
@@ -566,7 +548,7 @@ export const CASES: Record<string, Case[]> = {
       }),
       says: [
         'the loss of a zone may leave 1 of 3 voting left and right pods, but a majority needs 2',
-        'Run 3 left pods, and use 5 voters, or lower the guarantee to survives: Failure.NONE',
+        'Lower the guarantee to survives: Failure.NONE',
       ],
     },
     {
@@ -578,7 +560,7 @@ export const CASES: Record<string, Case[]> = {
       }),
       says: [
         'the loss of a zone may leave 0 of 3 voting pods, but a majority needs 2',
-        'Configure the system to spread the copies over zones, or lower the guarantee to survives: Failure.NODE',
+        'Lower the guarantee to survives: Failure.NODE',
       ],
     },
   ],
@@ -593,15 +575,13 @@ export const CASES: Record<string, Case[]> = {
       plan: plan({ components: [member({ replicas: 4 })], groups: [voters(4)] }),
       says: [
         '4 voting pods tolerate no more failures than 3, so their number must be odd',
-        'Run 5 node pods, and use 5 voters, or lower the guarantee to survives: Failure.NONE, and set servesDuringMaintenance: false',
+        'Lower the guarantee to survives: Failure.NONE, and set servesDuringMaintenance: false',
       ],
     },
     {
       when: 'there are two voters',
       plan: plan({ components: [member({ replicas: 2 })], groups: [voters(2)] }),
-      says: [
-        'Run 3 node pods, and use 3 voters, or lower the guarantee to survives: Failure.NONE, and set servesDuringMaintenance: false',
-      ],
+      says: ['Lower the guarantee to survives: Failure.NONE, and set servesDuringMaintenance: false'],
     },
   ],
   'quorum/dedicated': [
@@ -619,7 +599,7 @@ export const CASES: Record<string, Case[]> = {
       plan: plan({ groups: [voters(3), copies()] }),
       says: [
         'the node pods vote in the quorum and also store data, so their load or a full disk can cost the quorum a voter',
-        'Add a component for quorum, or lower the guarantee to survives: Failure.NONE',
+        'Lower the guarantee to survives: Failure.NONE',
       ],
     },
   ],
@@ -636,10 +616,7 @@ export const CASES: Record<string, Case[]> = {
     {
       when: 'a soft placement may be ignored',
       plan: plan({ components: [member({ placement: soft })] }),
-      says: [
-        'the limit per node is only a preference, so all 3 node pods may run on one node and fail together',
-        'Place node with { domain: Domain.HOST, maxPods: 1, required: true }',
-      ],
+      says: ['the limit per node is only a preference, so all 3 node pods may run on one node and fail together'],
     },
     {
       when: 'there is no placement',
@@ -649,10 +626,7 @@ export const CASES: Record<string, Case[]> = {
     {
       when: 'two members may run on a node',
       plan: plan({ components: [member({ placement: [{ domain: Domain.HOST, maxPods: 2, required: true }] })] }),
-      says: [
-        'up to 2 node pods may run on one node and fail together',
-        'Place node with { domain: Domain.HOST, maxPods: 1, required: true }',
-      ],
+      says: ['up to 2 node pods may run on one node and fail together'],
     },
     {
       when: 'all interchangeable pods may run on one node',
@@ -660,26 +634,17 @@ export const CASES: Record<string, Case[]> = {
         components: [member({ placement: [{ domain: Domain.HOST, maxPods: 3, required: true }] })],
         groups: [anyWillDo],
       }),
-      says: [
-        'up to 3 node pods may run on one node and fail together',
-        'Place node with { domain: Domain.HOST, maxPods: 2, required: true }',
-      ],
+      says: ['up to 3 node pods may run on one node and fail together'],
     },
     {
       when: 'all interchangeable pods may run in one zone',
       plan: plan({ guarantees: ZONE, components: [member({ placement: capped(3) })], groups: [anyWillDo] }),
-      says: [
-        'up to 3 node pods may run in one zone and fail together',
-        'Place node with { domain: Domain.ZONE, maxPods: 1, required: true }',
-      ],
+      says: ['up to 3 node pods may run in one zone and fail together'],
     },
     {
       when: 'no placement limits a zone',
       plan: plan({ guarantees: ZONE, groups: [copies({ spreadOver: Domain.ZONE })] }),
-      says: [
-        'there is no limit per zone, so all 3 node pods may run in one zone and fail together',
-        'Place node with { domain: Domain.ZONE, maxPods: 1, required: true }',
-      ],
+      says: ['there is no limit per zone, so all 3 node pods may run in one zone and fail together'],
     },
     {
       when: 'the limit per zone is too low for all members',
@@ -690,7 +655,7 @@ export const CASES: Record<string, Case[]> = {
       }),
       says: [
         'only 3 of the 6 node pods can be scheduled (1 in each of 3 zones)',
-        'Place node with { domain: Domain.ZONE, maxPods: 2, required: true }, or lower the guarantee to survives: Failure.NODE',
+        'Lower the guarantee to survives: Failure.NODE',
       ],
     },
     {
@@ -739,7 +704,7 @@ export const CASES: Record<string, Case[]> = {
       }),
       says: [
         "4 node pods can't be spread evenly over 3 zones, so the disks of the smallest zone fill up first",
-        'Run 6 node pods, or lower the guarantee to survives: Failure.NODE',
+        'Lower the guarantee to survives: Failure.NODE',
       ],
     },
   ],
@@ -761,26 +726,17 @@ export const CASES: Record<string, Case[]> = {
     {
       when: 'two of three may be evicted at a time',
       plan: plan({ rest: { pdbs: [{ components: ['node'], maxUnavailable: 2 }] } }),
-      says: [
-        'drains may evict 2 pods at once (2 of node), which leaves 1 of 3 copies, but serving needs 2',
-        'Set maxUnavailable: 1',
-      ],
+      says: ['drains may evict 2 pods at once (2 of node), which leaves 1 of 3 copies, but serving needs 2'],
     },
     {
       when: 'there is no disruption budget',
       plan: plan({ rest: { pdbs: [] } }),
-      says: [
-        'the node pods have no PodDisruptionBudget (PDB), so drains may evict all 3 pods at once',
-        'Add a PDB for node with maxUnavailable: 1',
-      ],
+      says: ['the node pods have no PodDisruptionBudget (PDB), so drains may evict all 3 pods at once'],
     },
     {
       when: 'a PDB allows no evictions',
       plan: plan({ guarantees: NOTHING_MUCH, rest: { pdbs: [{ components: ['node'], maxUnavailable: 0 }] } }),
-      says: [
-        'the PodDisruptionBudget (PDB) of the node pods allows 0 evictions, so node drains never complete',
-        'Set maxUnavailable: 1',
-      ],
+      says: ['the PodDisruptionBudget (PDB) of the node pods allows 0 evictions, so node drains never complete'],
     },
     {
       when: 'a component is in two budgets',
@@ -803,21 +759,17 @@ export const CASES: Record<string, Case[]> = {
       }),
       says: [
         'drains may evict 2 pods at once (1 of left + 1 of right), which leaves 1 of 3 copies, but serving needs 2',
-        'Count left and right in one PDB with maxUnavailable: 1',
       ],
     },
     {
       when: 'all interchangeable pods may be evicted',
       plan: plan({ groups: [anyWillDo], rest: { pdbs: [{ components: ['node'], maxUnavailable: 3 }] } }),
-      says: [
-        'drains may evict 3 pods at once (3 of node), which leaves 0 of 3 pods, but serving needs 1',
-        'Set maxUnavailable: 2',
-      ],
+      says: ['drains may evict 3 pods at once (3 of node), which leaves 0 of 3 pods, but serving needs 1'],
     },
     {
       when: 'every copy is needed to serve',
       plan: plan({ groups: [copies({ copies: 2 })] }),
-      says: ['which leaves 1 of 2', 'Keep 3 copies'],
+      says: ['which leaves 1 of 2'],
     },
   ],
   'update/serial': [
@@ -844,7 +796,7 @@ export const CASES: Record<string, Case[]> = {
       plan: plan({ components: [member({ update: { strategy: UpdateStrategy.RECREATE } })] }),
       says: [
         "with UpdateStrategy.RECREATE, the node pods don't restart one at a time",
-        'Set UpdateStrategy.ROLLING_UPDATE, or set servesDuringMaintenance: false',
+        'Set servesDuringMaintenance: false',
       ],
     },
     {
@@ -852,32 +804,23 @@ export const CASES: Record<string, Case[]> = {
       plan: plan({ components: [member({ update: { strategy: UpdateStrategy.SURGE } })] }),
       says: [
         "with UpdateStrategy.SURGE, the node pods don't restart one at a time",
-        'Set UpdateStrategy.ROLLING_UPDATE, or set servesDuringMaintenance: false',
+        'Set servesDuringMaintenance: false',
       ],
     },
     {
       when: 'there is no readiness probe',
       plan: plan({ components: [member({ readinessProbe: undefined })] }),
-      says: [
-        'the node pods have no readiness probe, so the next pod restarts before the previous one is ready',
-        'Add one (readinessProbe in the plan of node)',
-      ],
+      says: ['the node pods have no readiness probe, so the next pod restarts before the previous one is ready'],
     },
     {
       when: 'there is no preStop hook and no grace period',
       plan: plan({ components: [member({ termination: undefined })] }),
-      says: [
-        'the node pods have no preStop hook and grace period, so they are killed after 30 seconds',
-        'Add both (termination in the plan of node)',
-      ],
+      says: ['the node pods have no preStop hook and grace period, so they are killed after 30 seconds'],
     },
     {
       when: 'two components of one quorum are updated at the same time',
       plan: plan({ components: split, groups: [voters(3, { components: ['left', 'right'] })] }),
-      says: [
-        'the left and right pods restart at the same time, which leaves 1 of 3 copies, but serving needs 2',
-        'Merge left and right into one component',
-      ],
+      says: ['the left and right pods restart at the same time, which leaves 1 of 3 copies, but serving needs 2'],
     },
   ],
   'shutdown/grace': [
@@ -889,7 +832,6 @@ export const CASES: Record<string, Case[]> = {
       }),
       says: [
         'the node pods have a grace period of 300 s, but need 60 s for the preStop hook and 300 s for the shutdown',
-        'Set the grace period to 360 s',
       ],
     },
   ],
@@ -906,7 +848,7 @@ export const CASES: Record<string, Case[]> = {
       plan: learning({ site: { drainSeconds: 60 } }),
       says: [
         'the node pods have a grace period of 70 s (40 s for their last checkpoint), but a node drain on lab waits only 60 s',
-        'Set the grace period to 60 s, or raise the limit in the cluster, and write drainLimit: Duration.seconds(70) in the platform',
+        'raise the limit in the cluster, and write drainLimit: Duration.seconds(70) in the platform',
       ],
     },
     {
@@ -930,7 +872,7 @@ export const CASES: Record<string, Case[]> = {
       plan: plan({ components: [member({ volumes: [{ name: 'data', path: '/data', persistent: false }] })] }),
       says: [
         'the node pods have no persistent volume, so their data is lost with them',
-        'Add a durable volume to node, or set keepsAcknowledgedWrites: false',
+        'Set keepsAcknowledgedWrites: false',
       ],
     },
     {
@@ -942,7 +884,7 @@ export const CASES: Record<string, Case[]> = {
       }),
       says: [
         "the volume 'data' of the node pods is deleted when they are removed",
-        "Retain the volume 'data', or set keepsAcknowledgedWrites: false",
+        'Set keepsAcknowledgedWrites: false',
       ],
     },
     {
@@ -950,7 +892,7 @@ export const CASES: Record<string, Case[]> = {
       plan: plan({ components: [stateless({ name: 'node' })] }),
       says: [
         "the node pods store data, but Deployment pods can't have persistent volumes",
-        'Use ComponentKind.STATEFUL_SET and a durable volume for node, or set keepsAcknowledgedWrites: false',
+        'Set keepsAcknowledgedWrites: false',
       ],
     },
   ],
@@ -977,7 +919,7 @@ export const CASES: Record<string, Case[]> = {
       plan: plan({ groups: [copies({ electsStale: true })] }),
       says: [
         'the pods may elect a leader that lacks acknowledged writes, which are then lost',
-        'Disable unclean leader election, or set keepsAcknowledgedWrites: false',
+        'Set keepsAcknowledgedWrites: false',
       ],
     },
   ],
@@ -1102,7 +1044,7 @@ export const CASES: Record<string, Case[]> = {
     {
       when: 'clients connect in plaintext',
       plan: plan({ guarantees: NOTHING_MUCH, rest: { endpoints: [{ ...plan().endpoints[0], encrypted: false }] } }),
-      says: ["connections to the endpoint 'clients' are not encrypted", 'Enable TLS'],
+      says: ["connections to the endpoint 'clients' are not encrypted"],
     },
   ],
   'security/authenticated': [
@@ -1113,7 +1055,7 @@ export const CASES: Record<string, Case[]> = {
         guarantees: NOTHING_MUCH,
         rest: { endpoints: [{ ...plan().endpoints[0], credentials: Credentials.NONE }] },
       }),
-      says: ["the endpoint 'clients' accepts clients without credentials", 'Require a certificate or a password'],
+      says: ["the endpoint 'clients' accepts clients without credentials"],
     },
   ],
 };

@@ -7,7 +7,7 @@ const nothingDurable = { components: [member({ volumes: [] })] };
 test('an error contains the path, the rule, the problem, the fix and how to accept the risk', () => {
   expect(verifyPlan(plan(nothingDurable), 'orders/store').errors).toEqual([
     'orders/store: storage/durable: the node pods have no persistent volume, so their data is lost with them. ' +
-      "Add a durable volume to node, or set keepsAcknowledgedWrites: false, or accept the risk: acceptedRisks: [Risk.accept(Rule.STORAGE_DURABLE, 'why')]",
+      "Set keepsAcknowledgedWrites: false, or accept the risk: acceptedRisks: [Risk.accept(Rule.STORAGE_DURABLE, 'why')]",
   ]);
 });
 

@@ -1,6 +1,6 @@
 import { RuleDefinition, RuleViolation } from './rule-definition';
 import { Failure, GroupPlan, Takeover, WorkloadPlan } from '../../plan';
-import { fix, fixesOfHint } from '../fix';
+import { fixesOfHint } from '../fix';
 import { replicatesData, countGroupMembers, pausesOnPodLoss } from '../groups';
 import { formatCount, describeGroupPods } from '../words';
 
@@ -29,20 +29,17 @@ function findSinglePointOfFailure(plan: WorkloadPlan, group: GroupPlan): RuleVio
     return {
       problem: `there is only 1 ${describeGroupPods(plan, group, 'pod')}, so no other can take over while it is down`,
       inProps: fixesOfHint(group.moreBy),
-      group,
     };
   }
   if (group.takeover === Takeover.SAME_POD) {
     return {
       problem: `none of the ${members} ${describeGroupPods(plan, group)} takes over when another is lost, so the same pod must come back`,
-      inPlan: [fix`use an agent or an operator that promotes another member`],
     };
   }
   // With other values of survives, replication/copies and quorum/majority do this calculation.
   if (plan.guarantees.survives === Failure.NONE && replicatesData(group) && group.copies <= group.servesWith) {
     return {
       problem: `the ${describeGroupPods(plan, group)} keep ${formatCount(group.copies, 'copy', 'copies')} of the data and need ${group.servesWith} to serve, so none of them can restart`,
-      group,
     };
   }
   return undefined;

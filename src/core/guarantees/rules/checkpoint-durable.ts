@@ -1,7 +1,7 @@
 import { RuleViolation, RuleDefinition } from './rule-definition';
 import { Failure, GroupPlan, LossEffect, WorkloadPlan } from '../../plan';
 import { componentsOf, countGroupMembers } from '../groups';
-import { describeGroupPods, suggestProgress, suggestState } from '../words';
+import { describeGroupPods, suggestState } from '../words';
 
 export const CHECKPOINT_DURABLE: RuleDefinition = {
   id: 'checkpoint/durable',
@@ -27,7 +27,6 @@ function validateCheckpoints(plan: WorkloadPlan, group: GroupPlan): RuleViolatio
       {
         problem: `the ${describeGroupPods(plan, group)} make no checkpoints, so the loss of one pod discards all work`,
         inProps: [suggestState(plan.site)],
-        inPlan: [suggestProgress()],
       },
     ];
   }
@@ -37,7 +36,6 @@ function validateCheckpoints(plan: WorkloadPlan, group: GroupPlan): RuleViolatio
         {
           problem: `the ${describeGroupPods(plan, group)} make a checkpoint every ${progress.everySeconds} s, but store it locally, so it is lost with them`,
           inProps: [suggestState(plan.site)],
-          inPlan: [suggestProgress()],
         },
       ];
 }

@@ -1,6 +1,6 @@
 import { RuleViolation, RuleDefinition } from './rule-definition';
 import { ComponentPlan, GroupPlan, LossEffect, SitePlan } from '../../plan';
-import { Fix, fix } from '../fix';
+import { fix } from '../fix';
 import { groupsOf, makesLastCheckpoint } from '../groups';
 import { suggestFasterCheckpoint } from '../words';
 
@@ -28,7 +28,6 @@ export const CHECKPOINT_INTERRUPTIBLE: RuleDefinition = {
                 {
                   problem: `the ${component.name} pods run on interruptible nodes, but store no checkpoint in an object store or on a shared volume`,
                   inProps: [REGULAR_NODES],
-                  inPlan: [suggestRegularNodes(component.name)],
                 },
               ]
             : []),
@@ -36,10 +35,6 @@ export const CHECKPOINT_INTERRUPTIBLE: RuleDefinition = {
         ]),
       ),
 };
-
-function suggestRegularNodes(component: string): Fix {
-  return fix`remove interruptible from ${component}`;
-}
 
 function losesWorkOnInterruption({ lossOfOne, progress, holdsState }: GroupPlan): boolean {
   if (lossOfOne === LossEffect.NOTHING) return holdsState;
@@ -68,7 +63,6 @@ function validateLastCheckpointTime(
         `the ${name} pods need ${stopSeconds} s for their last checkpoint, but ${limit} after ${availableSeconds} s, ` +
         `so up to ${group.progress!.everySeconds} s of work are lost each time`,
       inProps: [suggestFasterCheckpoint(availableSeconds), REGULAR_NODES],
-      inPlan: [suggestRegularNodes(name)],
       inPlatform: mayRaiseNotice
         ? [
             fix`raise the notice of the node pool, and write spotNotice: Duration.seconds(${stopSeconds}) in the platform`,

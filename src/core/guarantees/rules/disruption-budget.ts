@@ -46,7 +46,6 @@ function validatePdbsExist(plan: WorkloadPlan): RuleViolation[] {
     .filter((component) => pdbsOfComponent(plan, component.name).length === 0)
     .map((component) => ({
       problem: `the ${component.name} pods have no PodDisruptionBudget (PDB), so drains may evict all ${component.replicas} pods at once`,
-      inPlan: [fix`add a PDB for ${component.name} with maxUnavailable: 1`],
     }));
 }
 
@@ -74,16 +73,12 @@ function validateEvictionLimits(plan: WorkloadPlan): RuleViolation[] {
 
 function suggestTighterPdb(plan: WorkloadPlan, group: GroupPlan): Partial<RuleViolation> {
   const spare = totalCopies(plan, group) - copiesNeededToServe(group);
-  const pdbs = pdbsOfGroup(plan, group);
-  if (spare < 1) return { inProps: fixesOfHint(group.moreBy), group };
-  return pdbs.length > 1
-    ? { inPlan: [fix`count ${group.components.join(' and ')} in one PDB with maxUnavailable: ${spare}`] }
-    : suggestMaxUnavailable(spare);
+  if (spare < 1) return { inProps: fixesOfHint(group.moreBy) };
+  return pdbsOfGroup(plan, group).length > 1 ? {} : suggestMaxUnavailable(spare);
 }
 
 function suggestMaxUnavailable(pods: number): Partial<RuleViolation> {
-  const fixes = [fix`set maxUnavailable: ${pods}`];
-  return { inPlan: fixes, inPatch: fixes };
+  return { inPatch: [fix`set maxUnavailable: ${pods}`] };
 }
 
 function pdbsOfGroup(plan: WorkloadPlan, group: GroupPlan) {

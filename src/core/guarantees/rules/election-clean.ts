@@ -1,5 +1,4 @@
 import { RuleDefinition } from './rule-definition';
-import { fix } from '../fix';
 import { describeGroupPods } from '../words';
 
 export const ELECTION_CLEAN: RuleDefinition = {
@@ -14,7 +13,6 @@ export const ELECTION_CLEAN: RuleDefinition = {
           .filter((group) => group.holdsState && group.electsStale)
           .map((group) => ({
             problem: `the ${describeGroupPods(plan, group)} may elect a leader that lacks acknowledged writes, which are then lost`,
-            inPlan: [fix`disable unclean leader election`],
           }))
       : [],
 };

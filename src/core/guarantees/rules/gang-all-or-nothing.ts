@@ -1,5 +1,4 @@
 import { RuleDefinition } from './rule-definition';
-import { fix } from '../fix';
 import { isGang, countGroupMembers } from '../groups';
 import { describeGroupPods } from '../words';
 
@@ -15,6 +14,5 @@ export const GANG_ALL_OR_NOTHING: RuleDefinition = {
       .filter((group) => isGang(plan, group) && group.gangScheduler === undefined)
       .map((group) => ({
         problem: `the ${countGroupMembers(plan, group)} ${describeGroupPods(plan, group)} can only work together, but no queue or scheduler starts all of them or none`,
-        inPlan: [fix`start them with a queue or a gang scheduler, and name it in startedTogetherBy`],
       })),
 };

@@ -1,12 +1,9 @@
 import { RuleViolation, RuleDefinition } from './rule-definition';
 import { ComponentPlan, Domain, Failure, WorkloadPlan } from '../../plan';
 import { affinityPermits, findSelectedValues } from '../../plan/node-labels';
-import { evenShare } from '../arithmetic';
-import { allOf, fix } from '../fix';
+import { fix } from '../fix';
 import { componentsOf, redundantGroups, replicatesData } from '../groups';
 import { hardPlacementLimit } from '../loss';
-import { suggestPlacement } from '../words';
-import { MIN_ZONES, suggestDeclaringZones } from '../zones';
 
 export const PLACEMENT_DOMAINS: RuleDefinition = {
   id: 'placement/domains',
@@ -108,7 +105,6 @@ function validateNodePlacement(component: ComponentPlan, maxPerNode: number): Ru
   return [
     {
       problem: describeWeakPlacement(component, Domain.HOST),
-      inPlan: [suggestPlacement(component.name, Domain.HOST, maxPerNode)],
     },
   ];
 }
@@ -116,26 +112,20 @@ function validateNodePlacement(component: ComponentPlan, maxPerNode: number): Ru
 function validateZonePlacement(plan: WorkloadPlan): RuleViolation[] {
   const zoneCount = plan.site.zones.length;
   if (zoneCount < 2) {
-    const placements = requiredPlacementLimits(plan).map(({ component: { name, replicas } }) =>
-      suggestPlacement(name, Domain.ZONE, evenShare(replicas, MIN_ZONES)),
-    );
     return [
       {
         problem:
           `survives: Failure.ZONE needs ${plan.groups.some(({ votes }) => votes) ? 'three' : 'two'} zones or more, ` +
           `but ${zoneCount === 0 ? 'the zones of the platform are not declared' : `the platform has only one zone, ${plan.site.zones[0]}`}`,
-        inPlan: [allOf(suggestDeclaringZones(plan.site), ...placements)],
       },
     ];
   }
   return requiredPlacementLimits(plan).flatMap(({ component, maxPerZone }): RuleViolation[] => {
-    const share = evenShare(component.replicas, zoneCount);
     const cap = hardPlacementLimit(component, Domain.ZONE);
     if (cap === undefined || cap > maxPerZone) {
       return [
         {
           problem: describeWeakPlacement(component, Domain.ZONE),
-          inPlan: [suggestPlacement(component.name, Domain.ZONE, share)],
         },
       ];
     }
@@ -152,7 +142,6 @@ function validateZonePlacement(plan: WorkloadPlan): RuleViolation[] {
       return [
         {
           problem: `only ${cap * zoneCount} of the ${component.replicas} ${component.name} pods can be scheduled (${cap} in each of ${zoneCount} zones)`,
-          inPlan: [suggestPlacement(component.name, Domain.ZONE, share)],
         },
       ];
     }

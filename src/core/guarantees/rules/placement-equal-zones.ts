@@ -1,6 +1,5 @@
 import { RuleDefinition } from './rule-definition';
 import { Domain, Failure } from '../../plan';
-import { fix } from '../fix';
 import { componentsOf, redundantGroups } from '../groups';
 
 export const PLACEMENT_EQUAL_ZONES: RuleDefinition = {
@@ -22,12 +21,8 @@ export const PLACEMENT_EQUAL_ZONES: RuleDefinition = {
     // With fewer members than zones, each member has its own zone.
     return [...components]
       .filter((c) => c.replicas > zones && c.replicas % zones !== 0)
-      .map((component) => {
-        const roundedUp = Math.ceil(component.replicas / zones) * zones;
-        return {
-          problem: `${component.replicas} ${component.name} pods can't be spread evenly over ${zones} zones, so the disks of the smallest zone fill up first`,
-          inPlan: [fix`run ${roundedUp} ${component.name} pods`],
-        };
-      });
+      .map((component) => ({
+        problem: `${component.replicas} ${component.name} pods can't be spread evenly over ${zones} zones, so the disks of the smallest zone fill up first`,
+      }));
   },
 };

@@ -1,6 +1,5 @@
 import { RuleDefinition } from './rule-definition';
 import { Failure } from '../../plan';
-import { fix } from '../fix';
 import { componentsOf, groupsOf } from '../groups';
 
 export const QUORUM_DEDICATED: RuleDefinition = {
@@ -23,7 +22,6 @@ export const QUORUM_DEDICATED: RuleDefinition = {
                 .filter((other) => other.holdsState && !other.votes)
                 .map(() => ({
                   problem: `the ${component.name} pods vote in the quorum and also store data, so their load or a full disk can cost the quorum a voter`,
-                  inPlan: [fix`add a component for ${quorum.name}`],
                 })),
             ),
           ),

@@ -1,7 +1,7 @@
 import { RuleViolation, RuleDefinition } from './rule-definition';
 import { Failure, WorkloadPlan } from '../../plan';
 import { majorityOf, toleratedFailures } from '../arithmetic';
-import { fix, fixesOfHint } from '../fix';
+import { fixesOfHint } from '../fix';
 import { redundantGroups } from '../groups';
 import { maxCopiesLost } from '../loss';
 import { formatCount, describeLostDomain, describeGroupPods } from '../words';
@@ -25,7 +25,6 @@ function validateQuorumIsMajority(plan: WorkloadPlan): RuleViolation[] {
       problem:
         `the ${describeGroupPods(plan, group)} decide with ${group.servesWith} of ${formatCount(group.copies, 'vote')}, ` +
         `so ${group.servesWith < majorityOf(group.copies) ? 'two halves can decide differently' : 'they tolerate fewer failures than they could'}`,
-      inPlan: [fix`require the majority, servesWith: ${majorityOf(group.copies)}`],
     }));
 }
 
@@ -45,6 +44,5 @@ function validateMajoritySurvives(plan: WorkloadPlan): RuleViolation[] {
         `but a majority needs ${majorityOf(group.copies)}` +
         (hasTwoZones ? ', and one of two zones always holds half of the voters or more' : ''),
       inProps: fixesOfHint(group.moreBy),
-      group,
     }));
 }

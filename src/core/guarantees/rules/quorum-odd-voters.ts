@@ -16,6 +16,5 @@ export const QUORUM_ODD_VOTERS: RuleDefinition = {
           .map((group) => ({
             problem: `${group.copies} voting ${describeGroupPods(plan, group)} tolerate no more failures than ${group.copies - 1}, so their number must be odd`,
             inProps: fixesOfHint(group.moreBy),
-            group,
           })),
 };

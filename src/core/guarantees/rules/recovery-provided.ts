@@ -2,7 +2,7 @@ import { RuleViolation, RuleDefinition } from './rule-definition';
 import { BackupPlan, GuaranteeFacts, WorkloadPlan } from '../../plan';
 import { allOf, Fix } from '../fix';
 import { durableCheckpointIntervals } from '../groups';
-import { suggestCheckpointEvery, suggestProgress, suggestState, USUAL_CHECKPOINT_SECONDS } from '../words';
+import { suggestCheckpointEvery, suggestState, USUAL_CHECKPOINT_SECONDS } from '../words';
 
 export const RECOVERY_PROVIDED: RuleDefinition = {
   id: 'recovery/provided',
@@ -55,7 +55,6 @@ function validateRecoveryPoint(plan: WorkloadPlan): RuleViolation[] {
         inProps: ifPossible(
           allOf(suggestState(plan.site), suggestCheckpointEvery(Math.min(rpoSeconds, USUAL_CHECKPOINT_SECONDS))),
         ),
-        inPlan: ifPossible(suggestProgress(rpoSeconds)),
       },
     ];
   }
@@ -67,7 +66,6 @@ function validateRecoveryPoint(plan: WorkloadPlan): RuleViolation[] {
         {
           problem: `recoveryPoint (RPO) is ${rpoSeconds} s, but checkpoints are made every ${seconds} s`,
           inProps: ifPossible(suggestCheckpointEvery(rpoSeconds)),
-          inPlan: ifPossible(suggestProgress(rpoSeconds)),
         },
       ];
 }

@@ -22,7 +22,6 @@ export const REPLICATION_ACKNOWLEDGED_COPIES: RuleDefinition = {
             return [
               {
                 problem: `a write waits for ${acknowledgedBy} copies, but the ${describeGroupPods(plan, group)} keep only ${copies}`,
-                group,
               },
             ];
           }
@@ -36,7 +35,6 @@ export const REPLICATION_ACKNOWLEDGED_COPIES: RuleDefinition = {
                 `a write is acknowledged when it is on ${acknowledgedBy} ${describeGroupPods(plan, group, acknowledgedBy === 1 ? 'pod' : 'pods')}, ` +
                 `so the loss of ${lost === 0 ? 'a pod' : describeLostDomain(plan.guarantees.survives)} can destroy it`,
               inProps: fixesOfHint(group.moreBy),
-              group,
             },
           ];
         })

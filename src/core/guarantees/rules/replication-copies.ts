@@ -22,7 +22,6 @@ function validateMemberCount(plan: WorkloadPlan) {
     .map((group) => ({
       problem: `${group.copies} copies of the data need ${group.copies} ${describeGroupPods(plan, group)}, not ${countGroupMembers(plan, group)}`,
       inProps: fixesOfHint(group.moreBy),
-      group,
     }));
 }
 
@@ -37,7 +36,6 @@ function validateRemainingCopies(plan: WorkloadPlan) {
         problem:
           `the loss of ${describeLostDomain(survives)} may leave ${group.copies - lost} of ${formatCount(group.copies, 'copy', 'copies')} of the data, ` +
           `but the ${describeGroupPods(plan, group)} need ${group.servesWith} to serve`,
-        group,
       };
     });
 }

@@ -1,4 +1,4 @@
-import { GroupPlan, WorkloadPlan } from '../../plan';
+import { WorkloadPlan } from '../../plan';
 import { Fix } from '../fix';
 
 /**
@@ -18,10 +18,6 @@ export interface RuleViolation {
   readonly inPlatform?: Fix[];
   /** The fixes in a patch that causes the violation, apart from its removal. */
   readonly inPatch?: Fix[];
-  /** The fixes in the plan, for the author of an engine. They replace `inProps`. */
-  readonly inPlan?: Fix[];
-  /** The group whose numbers violate the rule. Other numbers of pods and copies are tried as fixes in the plan. */
-  readonly group?: GroupPlan;
   /** The setting or patched field that causes it, if an accepted risk can be limited to that. */
   readonly setting?: string;
 }

@@ -19,14 +19,11 @@ function validateEndpoint({ name, credentials, passwordOnly }: EndpointPlan): Ru
     return [
       {
         problem: `the endpoint '${name}' accepts clients without credentials`,
-        inPlan: [fix`require a certificate or a password`],
       },
     ];
   }
   const problem = `clients of the endpoint '${name}' that send no user name have all permissions of the administrator`;
-  return passwordOnly
-    ? [{ problem, inProps: [fix`remove acceptsPasswordOnly`], inPlan: [fix`require a user name`] }]
-    : [];
+  return passwordOnly ? [{ problem, inProps: [fix`remove acceptsPasswordOnly`] }] : [];
 }
 
 function validateExistingServer({ existing, principals = [] }: WorkloadPlan): RuleViolation[] {

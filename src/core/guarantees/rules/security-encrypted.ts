@@ -22,7 +22,6 @@ function validateEndpoints(plan: WorkloadPlan): RuleViolation[] {
     .filter((endpoint) => !endpoint.encrypted)
     .map((endpoint) => ({
       problem: `connections to the endpoint '${endpoint.name}' are not encrypted`,
-      inPlan: [fix`enable TLS`],
     }));
 }
 

@@ -35,7 +35,6 @@ export const SHUTDOWN_DRAIN_LIMIT: RuleDefinition = {
             `the ${component.name} pods have a grace period of ${grace} s${checkpointsOnStop ? ` (${stopSeconds} s for their last checkpoint)` : ''}, ` +
             `but a node drain on ${plan.site.platform} waits only ${limit} s`,
           inProps: checkpointsOnStop && checkpointSeconds >= 1 ? [suggestFasterCheckpoint(checkpointSeconds)] : [],
-          inPlan: shorterGrace,
           inPatch: shorterGrace,
           inPlatform: [
             fix`raise the limit in the cluster, and write drainLimit: Duration.seconds(${longestGrace}) in the platform`,

@@ -16,12 +16,10 @@ export const SHUTDOWN_GRACE: RuleDefinition = {
       if (gracePeriodSeconds >= preStopSeconds + stopSeconds) {
         return [];
       }
-      const longerGrace = [suggestGracePeriod(preStopSeconds + stopSeconds)];
       return [
         {
           problem: `the ${component.name} pods have a grace period of ${gracePeriodSeconds} s, but need ${preStopSeconds} s for the preStop hook and ${stopSeconds} s for the shutdown`,
-          inPlan: longerGrace,
-          inPatch: longerGrace,
+          inPatch: [suggestGracePeriod(preStopSeconds + stopSeconds)],
         },
       ];
     }),

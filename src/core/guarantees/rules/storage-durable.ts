@@ -1,6 +1,5 @@
 import { RuleViolation, RuleDefinition } from './rule-definition';
 import { ComponentKind, ComponentPlan } from '../../plan';
-import { fix } from '../fix';
 import { groupsOf } from '../groups';
 
 export const STORAGE_DURABLE: RuleDefinition = {
@@ -22,7 +21,6 @@ function validateVolumes(component: ComponentPlan): RuleViolation[] {
     return [
       {
         problem: `the ${component.name} pods store data, but ${component.kind} pods can't have persistent volumes`,
-        inPlan: [fix`use ComponentKind.STATEFUL_SET and a durable volume for ${component.name}`],
       },
     ];
   }
@@ -31,7 +29,6 @@ function validateVolumes(component: ComponentPlan): RuleViolation[] {
     return [
       {
         problem: `the ${component.name} pods have no persistent volume, so their data is lost with them`,
-        inPlan: [fix`add a durable volume to ${component.name}`],
       },
     ];
   }
@@ -39,6 +36,5 @@ function validateVolumes(component: ComponentPlan): RuleViolation[] {
     .filter((volume) => volume.retain === false)
     .map((volume) => ({
       problem: `the volume '${volume.name}' of the ${component.name} pods is deleted when they are removed`,
-      inPlan: [fix`retain the volume '${volume.name}'`],
     }));
 }

@@ -1,6 +1,5 @@
 import { RuleViolation, RuleDefinition } from './rule-definition';
 import { ComponentKind, ComponentPlan, UpdateStrategy, WorkloadPlan } from '../../plan';
-import { fix } from '../fix';
 import { componentsOf, groupsOf, redundantGroups, replicatesData } from '../groups';
 import { formatEnumConstant, describeGroupPods } from '../words';
 
@@ -48,7 +47,6 @@ function validateUpdateOrder(plan: WorkloadPlan, component: ComponentPlan): Rule
   return [
     {
       problem: `with ${formatEnumConstant('UpdateStrategy', component.update.strategy)}, the ${component.name} pods don't restart one at a time`,
-      inPlan: [fix`set UpdateStrategy.${maySurge ? 'SURGE' : 'ROLLING_UPDATE'}`],
     },
   ];
 }
@@ -60,7 +58,6 @@ function validateReadinessProbe(component: ComponentPlan): RuleViolation[] {
   return [
     {
       problem: `the ${component.name} pods have no readiness probe, so the next pod restarts before the previous one is ready`,
-      inPlan: [fix`add one (readinessProbe in the plan of ${component.name})`],
     },
   ];
 }
@@ -72,7 +69,6 @@ function validateGracefulShutdown(component: ComponentPlan): RuleViolation[] {
   return [
     {
       problem: `the ${component.name} pods have no preStop hook and grace period, so they are killed after 30 seconds`,
-      inPlan: [fix`add both (termination in the plan of ${component.name})`],
     },
   ];
 }
@@ -93,7 +89,6 @@ function validateConcurrentRollouts(plan: WorkloadPlan): RuleViolation[] {
       return [
         {
           problem: `the ${describeGroupPods(plan, group)} restart at the same time, which leaves ${left} of ${group.copies} copies, but serving needs ${group.servesWith}`,
-          inPlan: [fix`merge ${group.components.join(' and ')} into one component`],
         },
       ];
     });
