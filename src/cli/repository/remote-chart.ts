@@ -2,9 +2,9 @@
  * Pulls a chart with the user's helm, which has their logins and proxies. Other people may have written its address.
  */
 
-import { mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync } from 'fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync } from 'fs';
 import { homedir } from 'os';
-import { basename, isAbsolute, join, posix } from 'path';
+import { basename, dirname, isAbsolute, join, posix } from 'path';
 import { satisfiesRange } from './chart-versions';
 import { findExecutable, hashTexts, runTool, runWithUserSettings, ToolOutput, ToolOutputCache } from './tools';
 import { tryStat } from '../../core/manifests/read/folder';
@@ -77,14 +77,22 @@ export function pullChart(remote: RemoteChart & { repository: string }, outputs:
   if (helm === undefined) return { error: 'helm is not installed' };
   return outputs.getOrRender(`pull ${folder}`, () => {
     try {
-      const names = isPinned(remote) && tryStat(folder) ? readdirSync(folder) : [];
-      const cached = names.map((name) => join(folder, name)).find((file) => !findArchiveProblem(helm, file, remote));
+      const names =
+        isPinned(remote) && tryStat(folder) ? readdirSync(folder, { recursive: true, encoding: 'utf8' }) : [];
+      const cached = names
+        .map((name) => join(folder, name))
+        .find((file) => file.endsWith('.tgz') && basename(dirname(file)) === hashArchive(file));
       return cached === undefined ? pullIntoFolder(helm, remote, folder, outputs) : { text: cached };
     } catch (error) {
       if ((error as NodeJS.ErrnoException).syscall === undefined) throw error;
       return { error: `the cache can't be written (${(error as Error).message}); XDG_CACHE_HOME chooses another one` };
     }
   });
+}
+
+/** A valid archive is kept in a folder named after its hash, so that a run notices damage without starting helm. */
+function hashArchive(file: string): string {
+  return hashTexts(readFileSync(file, 'base64'));
 }
 
 /**
@@ -125,8 +133,9 @@ function pullIntoFolder(
     if (archive === undefined) return { error: 'helm wrote no archive' };
     const problem = findArchiveProblem(helm, join(download, archive), remote);
     if (problem !== undefined) return { error: problem };
-    const path = join(folder, `${archive.replace(/\.tgz$/, '').replace(/[^\w.+-]/g, '-')}.tgz`);
-    mkdirSync(folder, { recursive: true });
+    const name = `${archive.replace(/\.tgz$/, '').replace(/[^\w.+-]/g, '-')}.tgz`;
+    const path = join(folder, hashArchive(join(download, archive)), name);
+    mkdirSync(dirname(path), { recursive: true });
     renameSync(join(download, archive), path);
     return { text: path };
   } finally {

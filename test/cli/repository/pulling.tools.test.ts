@@ -1,5 +1,5 @@
 import { execFileSync } from 'child_process';
-import { readdirSync, writeFileSync } from 'fs';
+import { readdirSync, rmSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { ChartServer, storeTemplate } from './chart-server';
 import { Checkout, TOOLS } from './checkout';
@@ -122,6 +122,14 @@ describe('the cache', () => {
     server.replace(ARCHIVE, archive);
     expect([err, cachedArchives()]).toEqual([expect.stringContaining(reason), []]);
     expect(listImages('--pull')).toMatchObject({ out: 'postgres:16.2\n', err: '' });
+  });
+
+  test('starts helm only to render a chart that it has', () => {
+    listImages('--pull');
+    rmSync(join(process.env.PATH!, 'helm'));
+    const calls = repo.fake('helm', '');
+    listImages('--pull');
+    expect(calls().match(/^(pull|show|template) /gm)).toEqual(['template ']);
   });
 
   test('replaces an archive that is broken', () => {
