@@ -90,8 +90,9 @@ function isPlannedObject(construct: IConstruct): construct is PlannedObject {
 function textLength(value: unknown): number {
   if (value === null || typeof value !== 'object') return String(value).length + 1;
   if (value instanceof Lazy) return textLength(value.produce());
+  if (Array.isArray(value)) return value.reduce((sum, item) => sum + textLength(item), 1);
   // only cdk8s can resolve other tokens
-  if (!Array.isArray(value) && value.constructor !== Object) return Infinity;
+  if (value.constructor !== Object) return Infinity;
   let length = 1;
   for (const key in value) length += key.length + 1 + textLength((value as Fields)[key]);
   return length;

@@ -66,14 +66,14 @@ function withSundayAsZero(weekdays: string): string {
 
 function matchingDates({ days, months, weekdays, matchesEitherDay }: CalendarCron): number[] {
   const dates: number[] = [];
-  for (let day = 0; day < DAYS_OF_CYCLE + 366; day++) {
-    const date = new Date(day * SECONDS_PER_DAY * 1000);
-    const matches = [days.includes(date.getUTCDate()), weekdays.includes(date.getUTCDay())];
-    if (
-      months.includes(date.getUTCMonth() + 1) &&
-      (matchesEitherDay ? matches.includes(true) : !matches.includes(false))
-    ) {
-      dates.push(day);
+  const startOf = (month: number) => Date.UTC(1970, month) / 1000 / SECONDS_PER_DAY;
+  for (let month = 0; startOf(month) < DAYS_OF_CYCLE + 366; month++) {
+    if (!months.includes((month % 12) + 1)) continue;
+    const [first, end] = [startOf(month), Math.min(startOf(month + 1), DAYS_OF_CYCLE + 366)];
+    for (let day = first; day < end; day++) {
+      const isDay = days.includes(day - first + 1);
+      const isWeekday = weekdays.includes((day + 4) % 7); // 1970 began on a Thursday
+      if (matchesEitherDay ? isDay || isWeekday : isDay && isWeekday) dates.push(day);
     }
   }
   return dates;

@@ -119,6 +119,7 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
   private hasLoginsTask = false;
   private readonly warnOnce = createWarnOnce();
   private readonly guarantees: GuaranteeFacts;
+  private readonly kafkaVersion: string;
   private readonly plaintext: boolean;
   private readonly activeBrokers: number;
   private readonly config: Record<string, string>;
@@ -137,6 +138,7 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
     this.activeBrokers = props.replicas - resolveDrainingBrokers(this.node.path, props.replicas, props.draining).length;
     this.config = props.config ?? {};
     this.guarantees = this._plan.guarantees;
+    this.kafkaVersion = props.version.version;
     this.resolvedExternalAccess = props.externalAccess;
     this.resolvedListeners = props.addedListeners ?? [];
     this.canCheckSettings = props.version.proven; // newer versions may have other settings
@@ -164,7 +166,7 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
     this.node.addValidation({ validate: () => this.warnOfUnreachableUsers() });
     this.node.addValidation({ validate: () => this.warnOfClosedListeners() });
     this._clients = new KafkaClients(this, this.users, {
-      imageVersion: this._plan.version,
+      imageVersion: this.kafkaVersion,
       guarantees: this.guarantees,
       brokerSettings: this.config,
       defaultReplicationFactor: this.defaultReplicationFactor(),
@@ -195,7 +197,7 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
   public addTopic(name: string, options: KafkaTopicOptions): KafkaTopic {
     checkTopic(this.node.path, name, options, this.activeBrokers);
     if (this.canCheckSettings) checkTopicSettings(this.node.path, `addTopic('${name}')`, options.config);
-    checkNewerSettings(this.node.path, `addTopic('${name}').config`, this._plan.version, options.config);
+    checkNewerSettings(this.node.path, `addTopic('${name}').config`, this.kafkaVersion, options.config);
     const topic = this._clients.addTopic(name, options);
     if (this._clients.topicCount === 1) {
       this._addTask('topics', () => topicsTask(this.taskContext, this._clients.allTopics));
