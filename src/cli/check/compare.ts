@@ -96,9 +96,15 @@ function judgeCluster(diff: ClusterDiff): ChangeFinding[] {
 
 /** Marks the harmless findings that a change inside of a system implies. They need no advice. */
 function markImplied(findings: ChangeFinding[], { changes }: ManifestDiff): ChangeFinding[] {
-  const tests = changes.flatMap(({ consequences = [] }) => consequences.flatMap(({ implies }) => implies ?? []));
+  const bySystem = groupByKeys(changes, ({ name, consequences }) =>
+    consequences ? [`${name.namespace} ${name.name}`] : [],
+  );
+  const isImplied = (finding: ChangeFinding) =>
+    bySystem
+      .get(`${finding.object.namespace} ${finding.instance ?? finding.object.name}`)
+      ?.some(({ consequences = [] }) => consequences.some(({ implies }) => implies?.(finding)));
   return findings.map((finding) =>
-    finding.judged && !isFailing(finding) && tests.some((implies) => implies(finding))
+    finding.judged && !isFailing(finding) && isImplied(finding)
       ? { ...finding, implied: true, remedy: finding.path === '' ? undefined : finding.remedy }
       : finding,
   );

@@ -3,7 +3,7 @@
  */
 
 import { KubeObject } from '../../core/manifests/kube-object';
-import { memoize } from '../../core/manifests/lookups';
+import { groupByKeys, memoize } from '../../core/manifests/lookups';
 import { ManifestFile } from '../../core/manifests/read/manifests';
 
 export interface SourceLocation {
@@ -59,25 +59,32 @@ interface Line {
   readonly text: string;
 }
 
+/** The lines of a document, a value or an item. Each is indexed once, because thousands of its fields may change. */
+type Block = readonly Line[];
+
+/** A key or an item: its first line, and its content. */
+interface Part {
+  readonly line: Line;
+  readonly content: Block;
+}
+
 const linesOf = memoize(({ text }: ManifestFile) => text.split(/\r\n?|\n/));
+const documentOf = memoize(({ file, line }: Origin) => documentLines(linesOf(file), line));
 
 /**
  * Returns the line of the deepest step of a field path that the document has, and the number of steps found. It follows
  * the indentation, which also works in templates, and stops at braces and brackets on one line.
  */
-function followPath(
-  { file, line, lacksFieldLines }: Origin,
-  steps: readonly string[],
-): { line: number; steps: number } {
-  let block = lacksFieldLines || steps.length === 0 ? [] : documentLines(linesOf(file), line);
-  let found = { line, steps: 0 };
+function followPath(origin: Origin, steps: readonly string[]): { line: number; steps: number } {
+  let block: Block = origin.lacksFieldLines || steps.length === 0 ? [] : documentOf(origin);
+  let found = { line: origin.line, steps: 0 };
   for (const step of steps) {
     const isList =
       block.length > 0 && found.steps > 0 && block[0].column > block[0].indent && block[0].number > found.line;
     const part = isList ? findListItem(block, step) : findMapEntry(block, step);
     if (!part) break;
-    found = { line: part[0].number, steps: found.steps + 1 };
-    block = isList ? part : part.slice(1);
+    found = { line: part.line.number, steps: found.steps + 1 };
+    block = part.content;
   }
   return found;
 }
@@ -94,26 +101,40 @@ function documentLines(lines: readonly string[], first: number): Line[] {
   return found;
 }
 
-/** Returns the line of a key and those of its value. */
-function findMapEntry(block: readonly Line[], key: string): Line[] | undefined {
-  const level = block[0]?.column;
-  const start = block.findIndex(
-    ({ column, text }) =>
-      column === level && ['', '"', "'"].some((quote) => text.startsWith(`${quote}${key}${quote}:`)),
-  );
-  if (start < 0) return undefined;
-  const end = block.findIndex(({ column }, i) => i > start && column <= level);
-  return block.slice(start, end < 0 ? undefined : end);
+/** Splits a block before each line that passes the test. Lines before the first are omitted. */
+function splitBefore(block: Block, isStart: (line: Line) => boolean): Block[] {
+  const starts = block.flatMap((line, i) => (isStart(line) ? [i] : []));
+  return starts.map((start, i) => block.slice(start, starts[i + 1]));
 }
 
-/** Returns the lines of an item with a name or an index. */
-function findListItem(block: readonly Line[], name: string): Line[] | undefined {
-  const starts = block.flatMap(({ indent, column }, i) => (indent === block[0].indent && column > indent ? [i] : []));
-  const items = starts.map((start, i) => block.slice(start, starts[i + 1]));
-  const readName = (lines: readonly Line[] = []) =>
-    findMapEntry(lines, 'name')?.[0].text.replace(/^\S+:\s*|["']|\s+#.*|\s+$/g, '');
-  return (
-    items.find((item) => (readName(item) ?? readName(findMapEntry(item, 'metadata')?.slice(1))) === name) ??
-    items[Number(name)]
+const entriesOf = memoize((block: Block) =>
+  groupByKeys(
+    splitBefore(block, ({ column }) => column <= block[0].column).map(([line, ...content]) => ({ line, content })),
+    ({ line: { column, text } }) => {
+      const [, , quoted, plain] = /^(?:(["'])(.*?)\1:|(.*?):(?:\s|$|\{\{))/.exec(text) ?? [];
+      return column === block[0].column ? [quoted ?? plain ?? []].flat() : [];
+    },
+  ),
+);
+
+function findMapEntry(block: Block, key: string): Part | undefined {
+  return entriesOf(block).get(key)?.[0];
+}
+
+const itemsOf = memoize((block: Block) => {
+  const all = splitBefore(block, ({ indent, column }) => indent === block[0].indent && column > indent).map(
+    (content) => ({ line: content[0], content }),
   );
+  const readName = (lines: Block = []) =>
+    findMapEntry(lines, 'name')?.line.text.replace(/^\S+:\s*|["']|\s+#.*|\s+$/g, '');
+  const byName = groupByKeys(all, ({ content }) =>
+    [readName(content) ?? readName(findMapEntry(content, 'metadata')?.content) ?? []].flat(),
+  );
+  return { all, byName };
+});
+
+/** Returns the item with a name or an index. */
+function findListItem(block: Block, name: string): Part | undefined {
+  const { all, byName } = itemsOf(block);
+  return byName.get(name)?.[0] ?? all[Number(name)];
 }

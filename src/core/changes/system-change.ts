@@ -1,5 +1,6 @@
 import { Effect, FieldPath } from './known-kind';
 import { ObjectName } from '../manifests/kube-object';
+import { indexBy } from '../manifests/lookups';
 import { Fields } from '../manifests/value';
 
 /** A Job, a Deployment or a StatefulSet of a system. */
@@ -69,7 +70,7 @@ export interface SystemChange {
   readonly impossible?: boolean;
   /** True if a restart stops all processing until it is done. */
   readonly stopsWork?: boolean;
-  /** Whether the change of an object only carries out this one, so that reports need not list it. */
+  /** Whether the change of one of the system's objects only carries out this one, so that reports need not list it. */
   readonly implies?: (field: ChangedField) => boolean;
 }
 
@@ -85,12 +86,14 @@ export interface ChangedField {
 /** Compares all systems of one kind with their previous state. Returns only changes that the user should know about. */
 export type CompareSystems = (previous: DeclaredSystem[], next: DeclaredSystem[]) => SystemChange[];
 
+const systemsByName = indexBy(({ name, namespace }: DeclaredSystem) => [name, `${name} in ${namespace ?? ''}`]);
+
 /** Finds the same system in other manifests. A system without a namespace matches any namespace. */
 export function findSameSystem(system: DeclaredSystem, systems: DeclaredSystem[]): DeclaredSystem | undefined {
-  const named = systems.filter(({ name }) => name === system.name);
+  const { name, namespace } = system;
   return (
-    named.find(({ namespace }) => namespace === system.namespace) ??
-    named.find(({ namespace }) => namespace === undefined || system.namespace === undefined)
+    systemsByName(systems, `${name} in ${namespace ?? ''}`)[0] ??
+    systemsByName(systems, namespace === undefined ? name : `${name} in `)[0]
   );
 }
 

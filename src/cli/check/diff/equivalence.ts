@@ -1,6 +1,7 @@
 import { AssignedByCluster, DEFAULTS_BY_KIND, DerivedDefault, COMMON_DEFAULTS, Ignored } from './api-defaults';
 import { isFromCluster } from './cluster-objects';
 import { Difference } from './difference';
+import { indexBy } from './memoize';
 import { isUnder, Path } from './path';
 import { isStandardKind } from '../../../core/manifests/kinds';
 import { groupKindOf, KubeObject } from '../../../core/manifests/kube-object';
@@ -90,13 +91,15 @@ function arePresentValuesEquivalent(path: Path, one: FieldState, other: FieldSta
   );
 }
 
+const itemsByName = indexBy((item: unknown) => [at(item, 'name') ?? at(item, 'metadata', 'name')]);
+
 /** Returns the map that contains the field. */
 function parentMap(object: KubeObject, path: Path): Fields {
   return asMap(
     path.slice(0, -1).reduce<unknown>((found, step) => {
       if (!Array.isArray(found)) return at(found, step);
       const name = step.slice(1, -1);
-      return found.find((item) => (at(item, 'name') ?? at(item, 'metadata', 'name')) === name) ?? found[Number(name)];
+      return itemsByName(found, name)[0] ?? found[Number(name)];
     }, object),
   );
 }

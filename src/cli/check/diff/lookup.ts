@@ -1,14 +1,14 @@
-import { groupByKeys, memoize } from './memoize';
+import { indexBy, memoize } from './memoize';
 import { objectKeyOf, groupKindOf, KubeObject } from '../../../core/manifests/kube-object';
 
-const byKind = memoize((objects: readonly KubeObject[]) => groupByKeys(objects, (object) => [groupKindOf(object)]));
+const byKind = indexBy((object: KubeObject) => [groupKindOf(object)]);
 const byKey = memoize(
   (objects: readonly KubeObject[]) => new Map(objects.map((object) => [objectKeyOf(object), object])),
 );
 
 /** Returns the objects of a kind, such as `apps/StatefulSet`. */
 export function objectsOfKind(kind: string, objects: readonly KubeObject[]): KubeObject[] {
-  return byKind(objects).get(kind) ?? [];
+  return byKind(objects, kind);
 }
 
 /** Returns the object with the same kind, namespace and name. */

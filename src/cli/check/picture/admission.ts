@@ -2,43 +2,41 @@
  * The objects that decide whether and how the pods and volumes of a namespace or a cluster are created.
  */
 
-import { Holder, holdersOf } from './holders';
+import { filterOnce, Holder, holdersOf } from './holders';
 import { TieFinder } from './tie';
 import { containersOf, podOf } from './volumes';
 import { ACTING_METADATA } from '../../../catalogue/data-risks';
 import { stringifyJson } from '../../../core/manifests/json-text';
 import { KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
 import { asMap, asMaps, at, Fields } from '../../../core/manifests/value';
-import { selectorMatches, toLabels } from '../../../support/model/read/selectors';
+import { selectorIndex, selectorMatches, toLabels } from '../../../support/model/read/selectors';
 import { isDefaultStorageClass } from '../../../support/model/read/storage';
 import { ManifestDiff } from '../diff/manifest-diff';
+import { groupByKeys, memoize } from '../diff/memoize';
 import { isHarmless } from '../harmless';
 import { inventoryOf } from '../servers/servers';
 
 const describeRefusal = (names: string) =>
   `it can refuse or change the pods and volumes of ${names}, which shows only when they are next created: check that they still start`;
 
-/** Whether a LimitRange has only defaults, which no container of the holder gets. */
-function hasOwnResources({ object, isOpaque }: Holder, range: KubeObject): boolean {
-  const isOverridden = (limit: Fields, container: Fields) =>
-    Object.entries({ default: 'limits', defaultRequest: 'requests' }).every(([key, field]) =>
-      Object.keys(asMap(limit[key])).every((name) => at(container, 'resources', field, name) !== undefined),
-    );
-  return (
-    !isOpaque &&
-    asMaps(at(range, 'spec', 'limits')).every(
-      (limit) =>
-        !(limit.min || limit.max || limit.maxLimitRequestRatio) &&
-        containersOf(object).every((container) => isOverridden(limit, container)),
-    )
+/** Returns the holders that a LimitRange acts on. One with only defaults spares the containers that have their own. */
+function holdersInRange(range: KubeObject, holders: readonly Holder[]): readonly Holder[] {
+  const limits = asMaps(at(range, 'spec', 'limits'));
+  if (limits.some(({ min, max, maxLimitRequestRatio }) => min || max || maxLimitRequestRatio)) return holders;
+  const defaults = limits.flatMap((limit) =>
+    Object.entries({ default: 'limits', defaultRequest: 'requests' }).flatMap(([key, field]) =>
+      Object.keys(asMap(limit[key])).map((name) => [field, name]),
+    ),
   );
+  const lacksOne = (container: Fields) => defaults.some((path) => at(container, 'resources', ...path) === undefined);
+  return filterOnce(holders, ['defaults', defaults], (one) => one.isOpaque || containersOf(one.object).some(lacksOne));
 }
 
 const namespaceLimit: TieFinder = (object, { kind, after }, diff) => {
   if (object !== after || !['ResourceQuota', 'LimitRange'].includes(kind)) return undefined;
   const holders = holdersOf(diff).inNamespaceOf(object);
   return {
-    holders: holders.filter((holder) => kind === 'ResourceQuota' || !hasOwnResources(holder, object)),
+    holders: kind === 'ResourceQuota' ? holders : holdersInRange(object, holders),
     describe: describeRefusal,
     isHarmless: (field) => isHarmless({ kind, after }, field),
   };
@@ -57,24 +55,42 @@ const namespace: TieFinder = (object, { kind, before }, diff) => {
 const PARTS =
   /"(\*|pods?|statefulsets?|deployments?|persistentvolume(claim)?s?|secrets?|services?|endpoints|leases?|configmaps?)(\/[\w*]+)?"/i;
 
-/** Returns the holders in the scope of a webhook, or of the `matchConstraints` or `matchResources` of a policy. */
-function holdersInScope(scope: Fields, diff: ManifestDiff): Holder[] {
-  const { rules, resourceRules, namespaceSelector = {}, objectSelector = {} } = scope;
-  const groups = asMaps(rules ?? resourceRules ?? [{ apiGroups: ['*'], resources: ['*'] }]);
-  const matchesParts = groups.some(
-    ({ apiGroups, resources }) =>
-      /"(\*|apps|coordination[^"]*|)"/.test(stringifyJson(apiGroups ?? [''])) &&
-      PARTS.test(stringifyJson(resources ?? [])),
+/** Returns a function that finds the holders in the namespaces that a selector matches. */
+const selectorOfNamespaces = memoize((diff) => {
+  const byNamespace = groupByKeys(holdersOf(diff).all, ({ place }) => [objectNameOf(place).namespace ?? '']);
+  const holdersBySource = new Map([...byNamespace.values()].map((holders) => [holders[0].place, holders]));
+  const select = selectorIndex(
+    [...holdersBySource.keys()].map((source) => {
+      const name = objectNameOf(source).namespace;
+      const labels = at(inventoryOf(diff.next).findByName('Namespace', name, source), 'metadata', 'labels');
+      return { source, replicas: 1, labels: toLabels(labels, { 'kubernetes.io/metadata.name': name }) };
+    }),
   );
-  return holdersOf(diff).all.filter(({ object, place, pods }) => {
-    const name = objectNameOf(place).namespace;
-    const labels = at(inventoryOf(diff.next).findByName('Namespace', name, place), 'metadata', 'labels');
-    return (
-      (matchesParts || groups.some(({ apiGroups }) => [apiGroups].flat().includes(object.apiVersion.split('/')[0]))) &&
-      selectorMatches(namespaceSelector, toLabels(labels, { 'kubernetes.io/metadata.name': name })) &&
-      pods.some((set) => selectorMatches(objectSelector, set.labels))
+  return (selector: unknown) => select(undefined, selector).flatMap(({ source }) => holdersBySource.get(source)!);
+});
+
+/** Returns the holders in the scope of webhooks, or of the `matchConstraints` and `matchResources` of a policy. */
+function holdersInScopes(scopes: readonly Fields[], diff: ManifestDiff): readonly Holder[] {
+  const matchers = scopes.map(({ rules, resourceRules, namespaceSelector = {}, objectSelector = {} }) => {
+    const groups = asMaps(rules ?? resourceRules ?? [{ apiGroups: ['*'], resources: ['*'] }]);
+    const matchesParts = groups.some(
+      ({ apiGroups, resources }) =>
+        /"(\*|apps|coordination[^"]*|)"/.test(stringifyJson(apiGroups ?? [''])) &&
+        PARTS.test(stringifyJson(resources ?? [])),
     );
+    // undefined stands for all
+    const apiGroups = matchesParts ? undefined : groups.flatMap((group) => group.apiGroups);
+    return { apiGroups, namespaceSelector, objectSelector };
   });
+  return holdersOf(diff).once(['scopes', matchers], () =>
+    matchers.flatMap(({ apiGroups, namespaceSelector, objectSelector }) =>
+      selectorOfNamespaces(diff)(namespaceSelector).filter(
+        ({ object, pods }) =>
+          (apiGroups?.includes(object.apiVersion.split('/')[0]) ?? true) &&
+          pods.some((set) => selectorMatches(objectSelector, set.labels)),
+      ),
+    ),
+  );
 }
 
 const admission: TieFinder = (object, { kind, before, after }, diff) => {
@@ -83,11 +99,11 @@ const admission: TieFinder = (object, { kind, before, after }, diff) => {
   const tie = (holders: readonly Holder[]) => ({ holders, describe: describeRefusal });
   if (kind.endsWith('WebhookConfiguration')) {
     const acting = asMaps(object.webhooks).filter((one) => kind.includes('Mutating') || one.failurePolicy !== 'Ignore');
-    return before ? undefined : tie(acting.flatMap((webhook) => holdersInScope(webhook, diff)));
+    return before ? undefined : tie(holdersInScopes(acting, diff));
   }
   if (kind.endsWith('AdmissionPolicyBinding') && [spec.validationActions ?? 'Deny'].flat().includes('Deny')) {
     const policy = inventoryOf(diff.next).findByName(kind.replace(/Binding$/, ''), spec.policyName, object);
-    return tie(holdersInScope({ ...at(policy, 'spec', 'matchConstraints'), ...spec.matchResources }, diff));
+    return tie(holdersInScopes([{ ...at(policy, 'spec', 'matchConstraints'), ...spec.matchResources }], diff));
   }
   if (!/kyverno\.io\/\w*Policy$|^(constraints|mutations)\.gatekeeper\.sh\//.test(kind)) return undefined;
   const text = stringifyJson(spec);
@@ -114,7 +130,11 @@ const preemption: TieFinder = (object, { before, after }, diff) => {
   const holders = holdersOf(diff);
   if (holders.find(before)) return undefined;
   return {
-    holders: holders.all.filter((holder) => (classOf(holder.object)?.value ?? 0) < priority.value),
+    holders: filterOnce(
+      holders.all,
+      ['below', priority.value],
+      (one) => (classOf(one.object)?.value ?? 0) < priority.value,
+    ),
     describe: (names) =>
       `its pods may preempt those of ${names}: give these a higher priority, or write preemptionPolicy: Never`,
   };

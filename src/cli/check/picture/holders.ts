@@ -45,9 +45,24 @@ export interface Holder {
   readonly fields: unknown;
 }
 
+/**
+ * Returns a function that searches once for each question, which must contain all that the search depends on. Many
+ * changes may each act on all holders of a namespace. They get the same list, so the work does not grow with both.
+ */
+const answersOf = memoize((_subject: object) => {
+  const answers = new Map<string, readonly Holder[]>();
+  return (question: readonly unknown[], search: () => readonly Holder[]) => {
+    const key = stringifyJson(question);
+    if (!answers.has(key)) answers.set(key, search());
+    return answers.get(key)!;
+  };
+});
+
 export class Holders {
   /** The holders of data, followed by their operators. */
   public readonly all: readonly Holder[];
+  /** Searches once for each question. */
+  public readonly once = answersOf(this);
   private readonly byObject: Map<KubeObject, Holder>;
   private readonly byKey: Map<string, Holder[]>;
   private readonly byKind: Map<string, Holder[]>;
@@ -82,8 +97,10 @@ export class Holders {
     return object && this.byObject.get(object);
   }
 
-  public inNamespaceOf(object: KubeObject): Holder[] {
-    return lookUpInNamespaceOf(this.byKey, '', object).flat();
+  public inNamespaceOf(object: KubeObject, key: '' | 'opaque' = ''): readonly Holder[] {
+    return this.once(['namespace', objectNameOf(object).namespace, key], () =>
+      lookUpInNamespaceOf(this.byKey, key, object).flat(),
+    );
   }
 
   public named(name: unknown, referrer: KubeObject): Holder[] {
@@ -97,8 +114,14 @@ export class Holders {
   }
 
   /** Returns the holders with pods that a selector matches. One that matches no known pod may mean opaque ones. */
-  public selectedBy(selector: unknown, referrer: KubeObject): Holder[] {
+  public selectedBy(selector: unknown, referrer: KubeObject): readonly Holder[] {
     if (selector === undefined) return [];
+    return this.once(['selected', objectNameOf(referrer).namespace, selector], () =>
+      this.searchPods(selector, referrer),
+    );
+  }
+
+  private searchPods(selector: unknown, referrer: KubeObject): readonly Holder[] {
     const { namespace } = objectNameOf(referrer);
     const known = this.select(namespace, selector).map(({ source }) => this.byPodSource.get(source)!);
     if (known.length > 0 || selectorOfAllPods(this.diff.next)(namespace, selector).length > 0) {
@@ -106,23 +129,31 @@ export class Holders {
     }
     const words = stringifyJson(selector).split('"');
     const named = [...new Set(words.flatMap((word) => this.prefixing(word, referrer)))];
-    return named.length > 0 || !words.some(suggestsData)
-      ? named
-      : lookUpInNamespaceOf(this.byKey, 'opaque', referrer).flat();
+    return named.length > 0 || !words.some(suggestsData) ? named : this.inNamespaceOf(referrer, 'opaque');
   }
 
   /** Returns the holders that a workload is the operator of. */
-  public operatedBy(workload: KubeObject): Holder[] {
+  public operatedBy(workload: KubeObject): readonly Holder[] {
     const names = operatorNamesOf(workload);
     if (names.length === 0) return [];
-    return [...this.byKind].flatMap(([kind, some]) => (names.some((name) => mayDefineKind(name, kind)) ? some : []));
+    const kinds = [...this.byKind.keys()].filter((kind) => names.some((name) => mayDefineKind(name, kind)));
+    return this.once(['kinds', kinds], () => kinds.flatMap((kind) => this.byKind.get(kind)!));
   }
 }
 
 export const holdersOf = memoize((diff) => new Holders(diff));
 
-export function formatHolders(holders: readonly Holder[]): string {
-  return formatShortList([...new Set(holders.map(({ title }) => title))]);
+export const formatHolders = memoize((holders: readonly Holder[]) =>
+  formatShortList([...new Set(holders.map(({ title }) => title))]),
+);
+
+/** Returns the holders that pass a test, once for each list and each `question`, which is all that the test depends on. */
+export function filterOnce(
+  holders: readonly Holder[],
+  question: readonly unknown[],
+  test: (holder: Holder) => unknown,
+): readonly Holder[] {
+  return answersOf(holders)(question, () => holders.filter(test));
 }
 
 /** Returns the names of an operator's images, in the form of the names of charts. */

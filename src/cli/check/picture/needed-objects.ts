@@ -124,10 +124,13 @@ const operatorResource: TieFinder = (object, { before, after }, diff) => {
 
 const RBAC = 'rbac.authorization.k8s.io';
 
-function holdersBoundBy(binding: KubeObject, diff: ManifestDiff): Holder[] {
-  return asMaps(binding.subjects).flatMap(({ kind, name, namespace = objectNameOf(binding).namespace }) =>
-    kind === 'ServiceAccount' ? holdersNaming({ apiVersion: 'v1', kind, metadata: { name, namespace } }, diff) : [],
+function holdersBoundBy(bindings: readonly KubeObject[], diff: ManifestDiff): readonly Holder[] {
+  const accounts = bindings.flatMap((binding) =>
+    asMaps(binding.subjects).flatMap(({ kind, name, namespace = objectNameOf(binding).namespace }) =>
+      kind === 'ServiceAccount' ? [{ apiVersion: 'v1', kind, metadata: { name, namespace } }] : [],
+    ),
   );
+  return holdersOf(diff).once(['accounts', accounts], () => accounts.flatMap((one) => holdersNaming(one, diff)));
 }
 
 const bindingsByRole = memoize(({ previous }) =>
@@ -143,7 +146,7 @@ const permission: TieFinder = (object, { kind, before }, diff) => {
     ? [object]
     : lookUpInNamespaceOf(bindingsByRole(diff), `${object.kind} ${objectNameOf(object).name}`, object).flat();
   return {
-    holders: bindings.flatMap((binding) => holdersBoundBy(binding, diff)),
+    holders: holdersBoundBy(bindings, diff),
     describe: (names) => `${names} may lose a permission: check that elections, failovers and backups do not need it`,
     isHarmless: (field) => onlyGrows(field) || (field.was === undefined && field.path.length === 2),
   };

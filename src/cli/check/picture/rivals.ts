@@ -70,7 +70,10 @@ function barmanFoldersIn(texts: readonly [string, string][], object: KubeObject)
 
 /** Returns the folders in object stores that a system writes to. */
 export function storesOf(object: KubeObject, objects: readonly KubeObject[]): string[] {
-  const texts = storeTextsOf(object, objects);
+  return storesIn(storeTextsOf(object, objects), object);
+}
+
+function storesIn(texts: readonly [string, string][], object: KubeObject): string[] {
   const urls = texts.filter(([key, text]) => STORE_FIELDS.test(key) && STORE_URL.test(text));
   return [...barmanFoldersIn(texts, object), ...urls.map(([, url]) => url.replace(/\/$/, ''))];
 }
@@ -79,8 +82,7 @@ export function storesOf(object: KubeObject, objects: readonly KubeObject[]): st
  * Returns keys that two systems share only if they certainly have one archive. An endpoint may be another server in
  * each cluster, a short host name in each namespace, and a variable anywhere.
  */
-function archivesOf(object: KubeObject, objects: readonly KubeObject[], cluster: number): string[] {
-  const texts = storeTextsOf(object, objects);
+function archivesIn(texts: readonly [string, string][], object: KubeObject, cluster: number): string[] {
   const endpoint = texts.find(([key]) => key === 'endpointURL')?.[1];
   const namespace = endpoint?.includes('.') ? '' : objectNameOf(object).namespace;
   const server = endpoint === undefined ? '' : `${cluster} ${namespace} ${endpoint}`;
@@ -118,8 +120,9 @@ function claimsOf(object: KubeObject, objects: readonly KubeObject[], cluster: n
     claimTemplatesOf(object).length + writersOf(object).length > 0;
   const identity = object.kind.endsWith('Topic') ? findKnownKind(object)?.identity?.(object) : undefined;
   const file = asOwner(object) && !owner ? originsOf(object)[0]?.file.name : undefined;
+  const texts = storeTextsOf(object, objects);
   return [
-    ...claims(storesOf(object, objects), SAME_STORE),
+    ...claims(storesIn(texts, object), SAME_STORE),
     ...claims(inCluster(disksOf(object)), 'uses the same disk or folder'),
     ...claims(
       inCluster(identity ? [`${groupKindOf(object)} ${identity}`] : []),
@@ -131,29 +134,35 @@ function claimsOf(object: KubeObject, objects: readonly KubeObject[], cluster: n
       'is in the same folder, and one replaces the other',
     ),
     // the last claim with a rival is reported
-    ...claims(archivesOf(object, objects, cluster), SAME_ARCHIVE),
+    ...claims(archivesIn(texts, object, cluster), SAME_ARCHIVE),
   ];
 }
 
 /** Returns for each new object with a new claim its rival. */
 export function findRivals(clusters: readonly (readonly ComparedEnvironment[])[]): Map<KubeObject, Rival> {
-  const [previous, next] = (['previous', 'next'] as const).map((side) =>
+  const claimsOn = (side: 'previous' | 'next', isWanted: (object: KubeObject) => boolean) =>
     clusters.flatMap((environments, cluster) => {
       const objects = environments.flatMap((environment) => environment[side]);
       return environments.flatMap((environment) =>
-        environment[side].flatMap((object) =>
-          claimsOf(object, objects, cluster).map((claim) => ({ ...claim, object, environment: environment.name })),
-        ),
+        environment[side]
+          .filter(isWanted)
+          .flatMap((object) =>
+            claimsOf(object, objects, cluster).map((claim) => ({ ...claim, object, environment: environment.name })),
+          ),
       );
-    }),
-  );
+    });
+  // An unchanged object can be a rival, so all new objects are read. Of the previous ones, only those with a rival are.
+  const next = claimsOn('next', () => true);
+  const byKey = groupByKeys(next, ({ key }) => [key]);
+  const contested = next.filter(({ key }) => byKey.get(key)!.length > 1);
+  const contestedKeys = new Set(contested.map(({ object }) => objectKeyOf(object)));
+  const previous = claimsOn('previous', (object) => contestedKeys.has(objectKeyOf(object)));
   const identify = ({ key, object, environment }: (typeof next)[number]) =>
     `${environment} ${objectKeyOf(object)} ${key}`;
   const known = new Set(previous.map(identify));
   const deployed = new Set(previous.map(({ key }) => key));
-  const byKey = groupByKeys(next, ({ key }) => [key]);
   return new Map(
-    next.flatMap((claim) => {
+    contested.flatMap((claim) => {
       const { object, key, effect, environment } = claim;
       const rival = known.has(identify(claim)) ? undefined : byKey.get(key)!.find((other) => other.object !== object);
       // owners with overlapping folders both get each new object

@@ -2,7 +2,7 @@
  * The objects that select or scale the pods of holders: policies, Services, budgets and autoscalers.
  */
 
-import { Holder, holdersOf, podSetOf } from './holders';
+import { filterOnce, Holder, holdersOf, podSetOf } from './holders';
 import { hasOnlySharedVolumes } from './own-fields';
 import { onlyGrows, TieFinder } from './tie';
 import { stringifyJson } from '../../../core/manifests/json-text';
@@ -43,36 +43,41 @@ function restrictedDirections({ spec }: KubeObject): string[] {
     .filter((direction) => !asMaps(at(spec, direction)).some((rule) => Object.keys(rule).length === 0));
 }
 
-const isolatedDirections = memoize((diff) => {
-  const isolated = { ingress: new Set<Holder>(), egress: new Set<Holder>() };
-  for (const policy of objectsOfKind(NETWORK_POLICY, diff.previous)) {
-    for (const holder of holdersUnderPolicy(policy, diff)) {
-      for (const direction of restrictedDirections(policy)) at(isolated, direction)?.add(holder);
-    }
-  }
-  return isolated;
-});
+const isolatedDirections = memoize(
+  (diff) =>
+    new Map(
+      [...groupByKeys(objectsOfKind(NETWORK_POLICY, diff.previous), restrictedDirections)].map(
+        ([direction, policies]) => [
+          direction,
+          new Set([...new Set(policies.map((policy) => holdersUnderPolicy(policy, diff)))].flat()),
+        ],
+      ),
+    ),
+);
 
 /** NetworkPolicies add up, so for pods that are already isolated a new one only admits more. */
 const networkPolicy: TieFinder = (policy, { kind, before }, diff) => {
   if (!OTHER_POLICIES.test(kind)) return undefined;
   const admitsAnyAddress = /\/0"/.test(stringifyJson(at(policy, 'spec', 'ingress') ?? []));
   const onlyAdmits = kind.endsWith('NetworkPolicy') && !admitsAnyAddress;
-  const isIsolated = (holder: Holder) =>
-    restrictedDirections(policy).every((direction) => at(isolatedDirections(diff), direction)?.has(holder));
+  const directions = restrictedDirections(policy);
+  const isOpen = (holder: Holder) => directions.some((one) => !isolatedDirections(diff).get(one)?.has(holder));
   const holders = holdersUnderPolicy(policy, diff);
   return {
-    holders: !before && onlyAdmits && kind === NETWORK_POLICY ? holders.filter((one) => !isIsolated(one)) : holders,
+    holders:
+      !before && onlyAdmits && kind === NETWORK_POLICY ? filterOnce(holders, ['open', directions], isOpen) : holders,
     describe: (names) =>
       `it decides which connections the pods of ${names} have: check those to clients, other members, the operator, the API server, DNS and the backup store`,
     isHarmless: (field) => onlyAdmits && ['ingress', 'egress'].includes(field.path[1]) && onlyGrows(field),
   };
 };
 
-function holdersBehind(service: KubeObject, diff: ManifestDiff): Holder[] {
+function holdersBehind(service: KubeObject, diff: ManifestDiff): readonly Holder[] {
   const selector = asMap(at(service, 'spec', 'selector'));
   return Object.keys(selector).length > 0 ? holdersOf(diff).selectedBy({ matchLabels: selector }, service) : [];
 }
+
+const countPods = memoize((holders: readonly Holder[]) => totalReplicas(holders.flatMap(({ pods }) => pods)));
 
 /** A further Service is harmless if it stays inside the cluster, and can't lead a client to the wrong member. */
 const service: TieFinder = (object, { kind, before, after }, diff) => {
@@ -81,7 +86,7 @@ const service: TieFinder = (object, { kind, before, after }, diff) => {
   const { type = 'ClusterIP', externalIPs, clusterIP, ports, selector } = asMap(object.spec);
   const reachesRightPods =
     clusterIP === 'None' ||
-    totalReplicas(holders.flatMap(({ pods }) => pods)) === 1 ||
+    countPods(holders) === 1 ||
     asMaps(ports).every(({ name }) => /metrics|exporter|prom/.test(`${name} ${objectNameOf(object).name}`)) ||
     (holders.length === 1 && Object.keys(asMap(selector)).some((key) => /role|pod-name/i.test(key)));
   if (!before && type === 'ClusterIP' && !externalIPs && reachesRightPods) return undefined;

@@ -73,10 +73,8 @@ function readDeclaredSystems(objects: KubeObject[]): Map<string, DeclaredSystem[
   for (const key of [...objectsBySystem.keys()].sort()) {
     const group = objectsBySystem.get(key)!.sort((a, b) => (objectNameOf(a).name < objectNameOf(b).name ? -1 : 1));
     const system = labelOf(group[0], NAME_LABEL)!;
-    systems.set(system, [
-      ...(systems.get(system) ?? []),
-      { ...readDeclaredSystem(group), mountedConfigMaps: readMountedConfigMaps(group) },
-    ]);
+    if (!systems.has(system)) systems.set(system, []);
+    systems.get(system)!.push({ ...readDeclaredSystem(group), mountedConfigMaps: readMountedConfigMaps(group) });
   }
   return systems;
 }

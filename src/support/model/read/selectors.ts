@@ -35,11 +35,18 @@ export function selectorIndex(templates: readonly PodSet[]): SelectInNamespace {
   );
   const totalLength = (lists: PodSet[][]) => lists.reduce((sum, { length }) => sum + length, 0);
   return (namespace, selector) =>
-    labelKeys(at(selector, 'matchLabels'))
-      .map((key) => lookUpInNamespace(index, key, namespace))
+    [...labelKeys(at(selector, 'matchLabels')).map((key) => [key]), ...alternativeLabelsOf(selector)]
+      .map((keys) => keys.flatMap((key) => lookUpInNamespace(index, key, namespace)))
       .reduce((fewest, others) => (totalLength(others) < totalLength(fewest) ? others : fewest))
       .flat()
       .filter(({ labels }) => selectorMatches(selector, labels));
+}
+
+/** Returns the labels of each `In` of a selector, as `key=value`. */
+function alternativeLabelsOf(selector: unknown): string[][] {
+  return asMaps(at(selector, 'matchExpressions'))
+    .filter(({ operator, values }) => operator === 'In' && Array.isArray(values))
+    .map(({ key, values }) => [...new Set<string>(values.map((value: unknown) => `${key}=${scalarText(value)}`))]);
 }
 
 /**

@@ -1,6 +1,7 @@
 import { Effect } from '../../../core/changes/known-kind';
 import { SystemChange } from '../../../core/changes/system-change';
 import { KubeObject, labelOf, objectNameOf } from '../../../core/manifests/kube-object';
+import { indexBy } from '../../../core/manifests/lookups';
 import { podTemplatesIn } from '../../../core/manifests/pod-specs';
 import { at, isMap } from '../../../core/manifests/value';
 import { sortedJson } from '../../../render/builtin/content-hash';
@@ -76,17 +77,18 @@ function findRunVariable(value: unknown): string | undefined {
     .find((run) => run !== undefined);
 }
 
+const byName = indexBy((object: KubeObject) => {
+  const { kind, namespace, name } = objectNameOf(object);
+  return [`${kind} ${namespace}/${name}`];
+});
+
 function readRuns(objects: KubeObject[]): Run[] {
   return objects.flatMap((object) => {
     const run = findTrainingRun(object);
     const name = labelOf(object, INSTANCE_LABEL);
     if (run === undefined || name === undefined) return [];
     const { namespace } = objectNameOf(object);
-    const exists = (kind: string, otherName: string) =>
-      objects.some(
-        (other) =>
-          other.kind === kind && objectNameOf(other).name === otherName && objectNameOf(other).namespace === namespace,
-      );
+    const exists = (kind: string, otherName: string) => byName(objects, `${kind} ${namespace}/${otherName}`).length > 0;
     const follows = exists('Job', `${name}-wait`);
     const hasFiles = exists('ConfigMap', workingFilesName(String(objectNameOf(object).name)));
     const job = name.slice(0, -run.length - 1);
@@ -112,8 +114,10 @@ function readProgress(object: KubeObject, job: string): Pick<Run, 'checkpoints' 
   };
 }
 
-function isSameJob(one: Run, other: Run): boolean {
-  return one.namespace === other.namespace && one.job === other.job;
+const byJob = indexBy(({ namespace, job }: Run) => [`${namespace}/${job}`]);
+
+function runsOfSameJob({ namespace, job }: Run, runs: Run[]): Run[] {
+  return byJob(runs, `${namespace}/${job}`);
 }
 
 /** Returns the name that a later run must write in `continues`, to get the checkpoints of this one. */
@@ -123,7 +127,7 @@ function folderRun({ continues, run }: Run): string {
 
 /** Reports a new run that continues another folder than the job had, or gives its checkpoints to other trials. */
 function continuationChanges(run: Run, before: Run[]): RunChange[] {
-  const formerRuns = before.filter((other) => isSameJob(run, other) && other.checkpoints !== undefined);
+  const formerRuns = runsOfSameJob(run, before).filter((other) => other.checkpoints !== undefined);
   if (run.continues === undefined || formerRuns.length === 0) return [];
   const change = { effect: Effect.RUN_AGAIN, path: ['continues'] };
   const continued = formerRuns.find(({ checkpoints }) => checkpoints === run.checkpoints);
@@ -142,8 +146,10 @@ function continuationChanges(run: Run, before: Run[]): RunChange[] {
   return [{ ...change, was: continued.trials[trial], is: run.trials[trial], remedy }];
 }
 
+const byRun = indexBy(({ namespace, name }: Run) => [`${namespace}/${name}`]);
+
 function findSameRun({ namespace, name }: Run, runs: Run[]): Run | undefined {
-  return runs.find((run) => run.name === name && run.namespace === namespace);
+  return byRun(runs, `${namespace}/${name}`).at(0);
 }
 
 function isScheduled({ object, follows }: Run): boolean {
@@ -217,13 +223,13 @@ function workerCountChanges({ object: before }: Run, { object: after }: Run): Ru
 }
 
 function removedRunChanges(previous: Run, added: Run[]): RunChange[] {
-  const older = added.find((run) => isEarlierRun(run, previous));
+  const older = runsOfSameJob(previous, added).find((run) => isEarlierRun(run, previous));
   if (older && !isScheduled(older)) {
     const remedy =
       'an earlier run starts again with the checkpoints and the output that it has left: to go back to its program, write that with a new run';
     return [{ effect: Effect.RUN_AGAIN, path: ['run'], was: previous.run, is: older.run, remedy }];
   }
-  const successors = previous.checkpoints === undefined ? [] : added.filter((run) => isSameJob(run, previous));
+  const successors = previous.checkpoints === undefined ? [] : runsOfSameJob(previous, added);
   const heir = successors.find(({ checkpoints }) => checkpoints === previous.checkpoints);
   const [fresh] = successors.filter((run) => run.continues === undefined && !isScheduled(run));
   if (fresh && !heir && !isScheduled(previous)) {

@@ -16,6 +16,7 @@ import {
   findSameSystem,
   SystemChange,
 } from '../../../../core/changes/system-change';
+import { indexBy } from '../../../../core/manifests/lookups';
 import { judgeStore, ProcessorChange } from '../../../../workloads/stream/changes/state-fit';
 import { savepointRecordName } from '../../identity';
 
@@ -160,10 +161,12 @@ function judgeMoveToOperator(before: DeclaredRun, after: DeclaredRun): Processor
   };
 }
 
+const builtinRunsByProgram = indexBy(({ byOperator, program }: DeclaredRun) => (byOperator ? [] : [`${program}`]));
+
 /** Reports a processor that is removed without a savepoint, or that seems to be renamed and so loses its state. */
 function judgeRemoval(before: DeclaredRun, added: DeclaredRun[]): ProcessorChange | undefined {
   const { name, namespace } = before.processor;
-  const renamed = added.find((run) => !run.byOperator && run.program === before.program);
+  const renamed = builtinRunsByProgram(added, `${before.program}`).at(0);
   // A restoreFrom that was only left in the program doesn't show that the new start is intended.
   const hasNewStart =
     renamed &&

@@ -1,6 +1,7 @@
 import { EMPTY_RESTORE } from './change-advice';
 import { DeclaredRun } from './declared-run';
 import { Effect } from '../../../../core/changes/known-kind';
+import { indexBy } from '../../../../core/manifests/lookups';
 import { compareMinors, majorOf } from '../../../../core/props/version';
 import { judgeSources, ProcessorChange, SourceVerdicts } from '../../../../workloads/stream/changes/state-fit';
 import { CLAIM_MODE_EFFECT, CLAIM_MODE_KEY } from '../../settings';
@@ -163,18 +164,26 @@ function judgeParallelism(before: DeclaredRun, after: DeclaredRun): ProcessorCha
  */
 export function judgeForeignSavepoint(after: DeclaredRun, formerRuns: DeclaredRun[]): ProcessorChange | undefined {
   const path = after.restorePath;
-  if (path === undefined || formerRuns.some(({ restorePath }) => restorePath === path)) return undefined;
-  if ([after, ...formerRuns].some(({ store }) => isInFolder(path, store.folder))) return undefined;
+  if (path === undefined || byRestorePath(formerRuns, path).length > 0) return undefined;
+  const isOwn = (folder: string) =>
+    folder === normalizeUri(after.store.folder) || byFolder(formerRuns, folder).length > 0;
+  if (foldersAbove(normalizeUri(path)).some(isOwn)) return undefined;
   const remedy =
     `restoreFrom is outside of the processor's folder ${after.store.folder}, so the job gets the state and the offsets of another processor or environment. ` +
     'Write Savepoint.at only for the environment that it is meant for';
   return { effect: Effect.STATE_REPLACED, path: ['savepoint'], is: path, remedy };
 }
 
+const byRestorePath = indexBy(({ restorePath }: DeclaredRun) => (restorePath === undefined ? [] : [restorePath]));
+const byFolder = indexBy(({ store }: DeclaredRun) => [normalizeUri(store.folder)]);
+
 /** Flink has several schemes for S3, and writes `file:/` for `file:///`. */
-function isInFolder(path: string, folder: string): boolean {
-  const normalize = (uri: string) => uri.replace(/^s3[ap]:/, 's3:').replace(/:\/+/, ':/');
-  return folder !== '' && normalize(path).startsWith(`${normalize(folder)}/`);
+function normalizeUri(uri: string): string {
+  return uri.replace(/^s3[ap]:/, 's3:').replace(/:\/+/, ':/');
+}
+
+function foldersAbove(path: string): string[] {
+  return [...path.matchAll(/(?<=.)\//g)].map(({ index }) => path.slice(0, index));
 }
 
 /** Reports that a job with state begins to claim the state that it starts from. */

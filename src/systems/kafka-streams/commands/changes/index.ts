@@ -3,15 +3,13 @@ import { processorRenameChanges, stateChanges } from './state';
 import { CompareSystems, findSameSystem } from '../../../../core/changes/system-change';
 
 /** Reports how changed manifests affect the state and the tasks of programs. */
-export const kafkaStreamsChanges: CompareSystems = (previous, next) =>
-  previous.flatMap((before) => {
+export const kafkaStreamsChanges: CompareSystems = (previous, next) => {
+  const added = next.filter((one) => !findSameSystem(one, previous));
+  return previous.flatMap((before) => {
     const after = findSameSystem(before, next);
     const changes = after
       ? [...stateChanges(before, after), ...memberChanges(before, after)]
-      : processorRenameChanges(
-          before,
-          next.filter((one) => !findSameSystem(one, previous)),
-        );
+      : processorRenameChanges(before, added);
     return changes.map((change) => ({
       kind: 'StreamProcessor',
       name: before.name,
@@ -19,3 +17,4 @@ export const kafkaStreamsChanges: CompareSystems = (previous, next) =>
       ...change,
     }));
   });
+};

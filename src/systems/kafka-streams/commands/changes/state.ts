@@ -1,6 +1,7 @@
 import { hasStateStores, readSourceTopics, readStreamsSetting, readStreamsSources } from './processor';
 import { Effect } from '../../../../core/changes/known-kind';
 import { DeclaredSystem, namespaceOption } from '../../../../core/changes/system-change';
+import { indexBy } from '../../../../core/manifests/lookups';
 import { compareMinors } from '../../../../core/props/version';
 import { judgeSources, ProcessorChange, SourceVerdicts } from '../../../../workloads/stream/changes/state-fit';
 import { VERSION_FILE, WORKER } from '../../identity';
@@ -33,13 +34,21 @@ function applicationIdChanges(before: DeclaredSystem, after: DeclaredSystem): Pr
 
 /** Reports a processor that is removed while another one with the same sources and another application ID is added. */
 export function processorRenameChanges(before: DeclaredSystem, added: DeclaredSystem[]): ProcessorChange[] {
-  const sourcesKey = (system: DeclaredSystem) =>
-    [readStreamsSetting(system, 'bootstrap.servers'), ...readSourceTopics(system).map(({ topic }) => topic)].join();
-  const successor = added.find((one) => sourcesKey(one) === sourcesKey(before));
-  if (!successor || added.some((one) => readApplicationId(one) === readApplicationId(before))) return [];
+  const successor = bySources(added, sourcesKey(before)).at(0);
+  if (!successor || byApplicationId(added, `${readApplicationId(before)}`).length > 0) return [];
   const remedy = `${successor.name} seems to be its new name. It has another application id, so it ${STARTS_OVER}: write processorName: '${before.name}'`;
   return [{ effect: Effect.STATE_LOST, path: [], remedy }];
 }
+
+function sourcesKey(system: DeclaredSystem): string {
+  return [
+    readStreamsSetting(system, 'bootstrap.servers'),
+    ...readSourceTopics(system).map(({ topic }) => topic),
+  ].join();
+}
+
+const bySources = indexBy((system: DeclaredSystem) => [sourcesKey(system)]);
+const byApplicationId = indexBy((system: DeclaredSystem) => [`${readApplicationId(system)}`]);
 
 function sourceChanges(before: DeclaredSystem, after: DeclaredSystem): ProcessorChange[] {
   const [from, to] = [before, after].map(readStreamsSources);

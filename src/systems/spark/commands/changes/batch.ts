@@ -1,5 +1,6 @@
 import { Effect } from '../../../../core/changes/known-kind';
 import { DeclaredSystem, SystemChange } from '../../../../core/changes/system-change';
+import { indexBy } from '../../../../core/manifests/lookups';
 import { at } from '../../../../core/manifests/value';
 import { starterName, workingFilesName } from '../../../../render/builtin/names';
 import { DRIVER } from '../../identity';
@@ -136,9 +137,9 @@ function singleRunChanges(previous: DeclaredJob, next: DeclaredJob): JobChange[]
  */
 export function replacedRunChanges(removed: DeclaredSystem, added: DeclaredSystem[]): SystemChange[] {
   const previous = findNumberedRun(removed);
-  return added.flatMap((system) => {
-    const next = findNumberedRun(system);
-    if (!previous || next?.series !== previous.series) return [];
+  if (!previous) return [];
+  return bySeries(added, previous.series).map((system) => {
+    const next = findNumberedRun(system)!;
     const change = { path: ['run'], was: previous.run, is: next.run };
     const overlap = `apply it when ${previous.run} has ended: a tool that prunes deletes that run while it writes, and otherwise both run at the same time`;
     const revert = `a run with a lower number runs again, and overwrites the output of ${previous.run}: to go back to the old program, write it with a new run`;
@@ -146,9 +147,11 @@ export function replacedRunChanges(removed: DeclaredSystem, added: DeclaredSyste
       next.number < previous.number
         ? { effect: Effect.RUN_AGAIN, remedy: revert }
         : { effect: Effect.CONTENTS_CHANGED, remedy: overlap };
-    return [toSystemChange(system, { ...change, ...effect })];
+    return toSystemChange(system, { ...change, ...effect });
   });
 }
+
+const bySeries = indexBy((system: DeclaredSystem) => [findNumberedRun(system)?.series ?? []].flat());
 
 /** Returns the run of a batch job if it is a letter and a number. `series` is the same for all such runs of the job. */
 function findNumberedRun({

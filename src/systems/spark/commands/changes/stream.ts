@@ -30,17 +30,15 @@ interface DeclaredStream {
 const CHECKPOINT_SETTING = 'spark.sql.streaming.checkpointLocation';
 const PARTITIONS_SETTING = 'spark.sql.shuffle.partitions';
 
-/** Returns the changes of a stream processor. `after` is undefined if it is removed. */
+/** Returns the changes of a stream processor. If it is removed, `after` is undefined, and `successor` may replace it. */
 export function streamChanges(
   before: DeclaredSystem,
   after: DeclaredSystem | undefined,
-  added: DeclaredSystem[],
+  successor: DeclaredSystem | undefined,
 ): SystemChange[] {
   const previous = readStream(before)!,
     next = after && readStream(after);
-  const changes = next
-    ? editedStreamChanges(previous, next)
-    : [removedStreamChange(previous, added.filter(readStream))];
+  const changes = next ? editedStreamChanges(previous, next) : [removedStreamChange(previous, successor)];
   return changes.map((change) => ({
     namespace: before.namespace,
     kind: 'StreamProcessor',
@@ -152,7 +150,7 @@ function isOlderMinor(version?: string, than?: string): boolean {
   return compareMinors(String(version), String(than)) < 0;
 }
 
-function removedStreamChange({ store }: DeclaredStream, [successor]: DeclaredSystem[]): ProcessorChange {
+function removedStreamChange({ store }: DeclaredStream, successor: DeclaredSystem | undefined): ProcessorChange {
   const renamed = successor
     ? `${successor.name} seems to be its new name, but starts without the checkpoint: keep the old name and namespace. `
     : '';
