@@ -1,6 +1,6 @@
 import { cdk8s, github, javascript, typescript, YamlFile } from 'projen';
 import { configureLint } from './projenrc/lint';
-import { ADD_PYTHON_HINTS, configureRelease, RELEASE_OPTIONS, TOOLCHAINS } from './projenrc/release';
+import { COMPLETE_PYTHON_PACKAGE, configureRelease, RELEASE_OPTIONS, TOOLCHAINS } from './projenrc/release';
 import { RUNS_ON, SETUP_MICROMAMBA } from './projenrc/runner';
 import { configureSite } from './projenrc/site';
 import { configureTests } from './projenrc/tests';
@@ -112,7 +112,7 @@ project.package.addField(
 
 // Python users run package:python in a fresh clone, so it compiles first.
 project.tasks.tryFind('package:python')?.prependSpawn(project.compileTask);
-project.tasks.tryFind('package:python')?.exec(ADD_PYTHON_HINTS);
+project.tasks.tryFind('package:python')?.exec(COMPLETE_PYTHON_PACKAGE);
 
 const eslint = configureLint(project);
 configureTests(project);

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Installs the library in a fresh app in two ways, from a packed tarball and from git, and runs the
-# README's program with each. Run `npm run compile` first, and commit, because npm installs the last commit from git.
+# README's program and all commands with each. Run `npm run compile` first, and commit, because npm installs the last commit from git.
 # With the absolute path of a tarball as argument, it installs only that one.
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -27,6 +27,7 @@ readme_program() {
     --types node --typeRoots "$repo/node_modules/@types" main.ts
   CDK8S_OUTDIR=$work/$1 "$repo/node_modules/.bin/tsx" main.ts
   diff -r "$work/source" "$work/$1"
+  "$repo/build/each-command.sh" "$PWD/node_modules/.bin/cdk8s-data" "$work/$1"
 }
 
 install() {
@@ -52,14 +53,12 @@ scripts_in() { (cd "$1" && find . -type f -path '*/scripts/*' ! -name tsconfig.j
 diff <({ scripts_in "$repo/src" && scripts_in "$repo/lib"; } | sort -u) <(scripts_in node_modules/cdk8s-data/lib)
 readme_program tarball
 
-echo 'The command `check` works there: it finds no change, and refuses to remove a broker.'
-npx cdk8s-data check --previous "$work/source" "$work/tarball"
-cp -r "$work/tarball" "$work/smaller"
-sed -i 's/^  replicas: 3$/  replicas: 2/' "$work/smaller"/*
-status=0
-npx cdk8s-data check --previous "$work/source" "$work/smaller" > "$work/said" || status=$?
-grep -q 'destroys data (change/scale-in)' "$work/said"
-test "$status" = 1
+echo 'The faster launcher of the manual writes the same.'
+ln -s "$repo/node_modules/tsx" node_modules/
+awk '/^```yaml$/ { on = 1; next } on && /^```$/ { exit } on' node_modules/cdk8s-data/docs/cdk8s.md > cdk8s.yaml
+CDK8S_CHECK_UPGRADE=false "$repo/node_modules/.bin/cdk8s" synth
+diff -r "$work/source" dist
+rm node_modules/tsx
 
 if (($# > 0)); then
   exit

@@ -23,9 +23,6 @@ npm run --silent package:python
 "$venv/bin/pip" install --quiet --disable-pip-version-check --force-reinstall --no-deps dist/python/*.whl
 "$venv/bin/pip" check --disable-pip-version-check
 
-# The wheel also installs the command.
-"$venv/bin/cdk8s-data" --help | grep --quiet preflight
-
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
@@ -38,6 +35,10 @@ same_bytes() {
 }
 
 same_bytes quickstart examples/quickstart-python/main.py examples/quickstart/main.ts
+
+# The wheel also installs the command. The launcher that jsii generates fails with this variable.
+JSII_RUNTIME_PACKAGE_CACHE=enabled build/each-command.sh "$PWD/$venv/bin/cdk8s-data" "$work/quickstart/python"
+
 # Prints the first block of the guide in a language.
 guide_program() {
   awk -v fence="\`\`\`$1" '$1 == fence { on = 1; next } on && /^```$/ { exit } on' docs/guide.md

@@ -8,7 +8,7 @@ const { JobPermission } = github.workflows;
 const ENVIRONMENT = 'release';
 
 /** The command that follows jsii-pacmak. */
-export const ADD_PYTHON_HINTS = 'python3 build/python-package/add_hints.py dist/python';
+export const COMPLETE_PYTHON_PACKAGE = 'python3 build/python-package/complete.py dist/python';
 
 /** The steps that install what jsii-pacmak needs for Python, Java and Go. The runners have Maven. */
 export const TOOLCHAINS: github.workflows.JobStep[] = [
@@ -70,7 +70,7 @@ function defineTasks(project: cdk8s.ConstructLibraryCdk8s): void {
   task('package-all').exec('rm -rf dist/java dist/go'); // build/bindings.sh leaves the packages of cdk8s there
   task('package-all').spawn(project.compileTask);
   task('package-all').exec('jsii-pacmak -v');
-  task('package-all').exec(ADD_PYTHON_HINTS);
+  task('package-all').exec(COMPLETE_PYTHON_PACKAGE);
 
   const steps = task('release');
   steps.reset();

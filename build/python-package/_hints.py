@@ -1,4 +1,4 @@
-"""Gives Python programs the library's check of props. add_hints.py puts this module into the package.
+"""Gives Python programs the library's check of props. complete.py puts this module into the package.
 
 Python refuses a missing, misspelled or mistyped argument before the library sees it, one at a time. The library lists all mistakes at once, and
 writes a declaration that works.

@@ -1,12 +1,15 @@
-"""Adds _hints.py to the wheel and the source archive that jsii-pacmak has written to a folder. It has no option for own code.
+"""Completes the wheel and the source archive that jsii-pacmak has written to a folder. It has no option for own code.
 
-python3 build/python-package/add_hints.py dist/python
+It adds _hints.py, and the command with a launcher that needs no kernel of jsii.
+
+python3 build/python-package/complete.py dist/python
 """
 
 import base64
 import hashlib
 import io
 import json
+import re
 import sys
 import tarfile
 import zipfile
@@ -14,6 +17,9 @@ from pathlib import Path
 
 INIT = "cdk8s_data/__init__.py"
 HINTS = Path(__file__).with_name("_hints.py")
+LAUNCHER = Path(__file__).with_name("launcher.py")
+# The files of the npm package that the commands read. The others are declarations and the bundles of the library.
+COMMAND_FILE = re.compile(r"package/(package\.json|bin/.*|(?!lib/bundles/)(lib|node_modules)/.*(?<!\.d\.ts)(?<!\.map))")
 SHAPES = Path(__file__).parents[2] / "src/core/prop-check/shapes.json"
 
 
@@ -39,6 +45,29 @@ def with_hints(files):
     }
 
 
+def with_command(files):
+    """Returns the contents of an archive with the command unpacked beside the npm package, and with our launcher."""
+    [package] = [path for path in files if path.endswith(".jsii.tgz")]
+    [launcher] = [path for path in files if path.endswith(("/scripts/cdk8s-data", "/_jsii/bin/cdk8s-data"))]
+    folder = package.rpartition("/")[0]
+    with tarfile.open(fileobj=io.BytesIO(files[package])) as archive:
+        command = {
+            member.name.replace("package", f"{folder}/command", 1): archive.extractfile(member).read()
+            for member in archive
+            if member.isfile() and COMMAND_FILE.fullmatch(member.name)
+        }
+    # In a wheel, the first line asks pip for the path of its Python.
+    first_line, _ = files[launcher].split(b"\n", 1)
+    _, code = LAUNCHER.read_bytes().split(b"\n", 1)
+    return {**files, **command, launcher: b"\n".join([first_line, code])}
+
+
+def with_command_as_data(files):
+    """Returns the contents of a source archive in which setup.py installs the files of the command."""
+    [setup] = [path for path in files if re.fullmatch(r"[^/]+/setup\.py", path)]
+    return {**files, setup: re.sub(rb'\.jsii\.tgz"(?!,)', rb'\g<0>, "command/**/*"', files[setup])}
+
+
 def record_line(path, content):
     digest = base64.urlsafe_b64encode(hashlib.sha256(content).digest()).rstrip(b"=").decode()
     return f"{path},sha256={digest},{len(content)}\n"
@@ -46,7 +75,7 @@ def record_line(path, content):
 
 def change_wheel(file):
     with zipfile.ZipFile(file) as wheel:
-        files = with_hints({path: wheel.read(path) for path in wheel.namelist()})
+        files = with_command(with_hints({path: wheel.read(path) for path in wheel.namelist()}))
         # An entry has the file's mode, without which pip installs the command as not executable.
         entries = {entry.filename: entry for entry in wheel.infolist()}
     [record] = [path for path in files if path.endswith(".dist-info/RECORD")]
@@ -60,7 +89,8 @@ def change_wheel(file):
 def change_sources(file):
     with tarfile.open(file) as archive:
         members = [member for member in archive if member.isfile()]
-        files = with_hints({member.name: archive.extractfile(member).read() for member in members})
+        files = {member.name: archive.extractfile(member).read() for member in members}
+    files = with_command_as_data(with_command(with_hints(files)))
     modes = {member.name: member.mode for member in members}
     with tarfile.open(file, "w:gz") as archive:
         for path, content in files.items():
