@@ -1,28 +1,27 @@
 /*
- * Measures the CPU time of `check --base` beside a release, by turns. It needs the compiled library, git, bash, helm and
- * kustomize:
- *   npx tsx bench/check-base.ts [--runs 3] [--baseline <folder>] [--repository <folder>]
- * `--baseline` is a compiled checkout of the release, which is otherwise built. `--repository` adds a clone of another
- * repository, with its last commit as the change of one application.
+ * Measures the CPU time of `check --base`. It needs the compiled library, git, bash, helm and kustomize:
+ *   npx tsx bench/check-base.ts [--runs 3] [--repository <folder>]... [<another compiled checkout>]
+ * `--repository` adds a clone of another repository, with its last commit as the change of one application.
  */
 
 import { execFileSync } from 'child_process';
-import { appendFileSync, mkdirSync, symlinkSync, writeFileSync } from 'fs';
+import { appendFileSync, mkdirSync, writeFileSync } from 'fs';
 import { basename, dirname, join, resolve } from 'path';
 import { parseArgs } from 'util';
 import { stringify } from 'yaml';
-import { median } from './median';
+import { cpuSeconds, mediansByTurns } from './cpu-time';
+import { markdownHeader, markdownRow } from '../src/cli/command/table';
 import { inTemporaryFolder } from '../src/cli/repository/tools';
 import { configMap, deployment, resource, statefulSet } from '../test/cli/model/manifests';
 import { application, kustomization } from '../test/cli/repository/owners';
 
-const RELEASE = '57dafa72';
-const ROOT = join(__dirname, '..');
 const APPLICATIONS = Array.from({ length: 110 }, (_, i) => `app${i}`);
 
-const { values: options } = parseArgs({
-  options: { runs: { type: 'string', default: '3' }, baseline: { type: 'string' }, repository: { type: 'string' } },
+const { values: options, positionals: others } = parseArgs({
+  allowPositionals: true,
+  options: { runs: { type: 'string', default: '3' }, repository: { type: 'string', multiple: true, default: [] } },
 });
+const CHECKOUTS = [join(__dirname, '..'), ...others.map((folder) => resolve(folder))];
 
 type Files = Record<string, object>;
 
@@ -73,54 +72,30 @@ function commit(folder: string, files: Files): void {
   git(folder, 'commit', '--quiet', '--message=change');
 }
 
-function buildRelease(folder: string): string {
-  git(ROOT, 'clone', '--quiet', '--shared', '--no-checkout', '.', folder);
-  git(folder, 'checkout', '--quiet', RELEASE);
-  symlinkSync(join(ROOT, 'node_modules'), join(folder, 'node_modules'));
-  execFileSync('npm', ['run', 'compile'], { cwd: folder, stdio: 'ignore' });
-  return folder;
-}
-
-/** Returns the CPU seconds of the command and its subprocesses, which bash's `times` prints in its last line. */
-function cpuSeconds(library: string, repository: string): number {
-  const script = 'node "$0/bin/cdk8s-data" check --base HEAD~1 . > /dev/null; (($? < 2)) && times';
-  const output = execFileSync('bash', ['-c', script, library], { cwd: repository, encoding: 'utf8' });
-  const times = [...output.matchAll(/(\d+)m([\d.]+)s/g)].slice(-2);
-  return times.reduce((sum, [, minutes, seconds]) => sum + 60 * Number(minutes) + Number(seconds), 0);
-}
-
-/** Prints the rows for the last commit, and for a further one that changes only Markdown. */
-function measure(title: string, repository: string, baseline: string): void {
+/** Prints the row for the last commit, and for a further one that changes only Markdown. */
+function measure(title: string, repository: string): void {
   const files = git(repository, 'ls-files', '*.yaml', '*.yml').trim().split('\n').length;
-  const printRow = (change: string) => {
-    const runs = Array.from({ length: Number(options.runs) }, () =>
-      [baseline, ROOT].map((library) => cpuSeconds(library, repository)),
-    );
-    const [before, now] = [0, 1].map((i) => median(runs, (run) => run[i]));
-    console.log(
-      `| ${title} | ${files} | ${change} | ${before.toFixed(1)} | ${now.toFixed(1)} | ${(now / before).toFixed(2)} |`,
-    );
-  };
-  printRow('one application');
+  const check = (root: string) => () =>
+    cpuSeconds(repository, join(root, 'bin/cdk8s-data'), 'check', '--base=HEAD~1', '.');
+  const times = mediansByTurns(Number(options.runs), CHECKOUTS.map(check));
   appendFileSync(join(repository, 'README.md'), 'A line.\n');
   commit(repository, {});
-  printRow('only Markdown');
+  times.push(...mediansByTurns(Number(options.runs), CHECKOUTS.map(check)));
+  console.log(markdownRow([title, files, ...times.map((time) => time.toFixed(1))]));
 }
 
 inTemporaryFolder((home) => {
-  const baseline = options.baseline ? resolve(options.baseline) : buildRelease(join(home, 'release'));
-  console.log(
-    `| repository | YAML files | commit | \`${RELEASE}\` | this version | ratio |\n|---|---|---|---|---|---|`,
-  );
+  const columns = ['one application', 'only Markdown'].flatMap((change) => [change, ...others]);
+  console.log(markdownHeader(['repository', 'YAML files', ...columns], { compact: true }).join('\n'));
   for (const [title, layout] of Object.entries(LAYOUTS)) {
     git(home, 'init', '--quiet', title);
     const repository = join(home, title);
     commit(repository, Object.assign({}, ...APPLICATIONS.map((name) => layout(name, manifestsOf(name, 1)))));
     commit(repository, layout('app7', manifestsOf('app7', 2)));
-    measure(title, repository, baseline);
+    measure(title, repository);
   }
-  if (options.repository) {
-    git(home, 'clone', '--quiet', '--shared', resolve(options.repository), 'clone');
-    measure(basename(resolve(options.repository)), join(home, 'clone'), baseline);
+  for (const folder of options.repository.map((one) => resolve(one))) {
+    git(home, 'clone', '--quiet', '--shared', folder, basename(folder));
+    measure(basename(folder), join(home, basename(folder)));
   }
 });

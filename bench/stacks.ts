@@ -1,15 +1,13 @@
-// Measures whole processes that synthesize examples/shop and many copies of its production stack, beside
+// Measures whole processes that synthesize copies of the production stack of examples/shop, beside
 // `helm template`.
 import { spawnSync } from 'child_process';
-import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { transpile, ModuleKind, ScriptTarget } from 'typescript';
-import { median } from './median';
+import { cpuSeconds, mediansByTurns } from './cpu-time';
 import { markdownHeader, markdownRow } from '../src/cli/command/table';
 
 const ROOT = join(__dirname, '..');
-const SHOP = join(ROOT, 'examples/shop');
-const HELM_RUNS = 5;
 const REPORT_USAGE = "require('fs').writeFileSync('usage.json', JSON.stringify(process.cpuUsage()));";
 
 interface StackOptions {
@@ -17,6 +15,8 @@ interface StackOptions {
   readonly rounds: readonly [stacks: number, runs: number][];
   /** A folder with charts for the baseline. Default: a chart with the objects of one stack. */
   readonly charts?: string;
+  /** Another compiled checkout, which synthesizes its own example. */
+  readonly other?: string;
 }
 
 function replaced(text: string, pattern: RegExp, replacement: string): string {
@@ -26,11 +26,15 @@ function replaced(text: string, pattern: RegExp, replacement: string): string {
   return text.replace(pattern, replacement);
 }
 
-/** Returns the example with separate charts and namespaces for each copy of its production stack. */
+/** Returns the example with separate charts, namespaces and buckets for each copy of its production stack. */
 function withStacks(example: string, stacks: number): string {
   const [platform] = /Platform\.eks\(\{[^}]*\}\)/.exec(example)!;
   return replaced(
-    replaced(example, /watches: \['shop'\]/, 'watches: [chart.namespace!]'),
+    replaced(
+      replaced(example, /watches: \['shop'\]/, 'watches: [chart.namespace!]'),
+      /bucket: `shop-/,
+      'bucket: `${chart.namespace}-',
+    ),
     /^const app = [^]*/m,
     `
     const app = new App();
@@ -44,11 +48,10 @@ function withStacks(example: string, stacks: number): string {
 }
 
 /** Writes a program as JavaScript that uses the compiled package, and returns its folder. */
-function project(folder: string, source: string, library: string = ROOT): string {
-  mkdirSync(folder);
+function project(folder: string, source: string, library: string): string {
   // The program needs the library's own copy of cdk8s. With a second one, each chart validates the whole app.
   symlinkSync(join(library, 'node_modules'), join(folder, 'node_modules'));
-  symlinkSync(join(SHOP, 'charts'), join(folder, 'charts'));
+  symlinkSync(join(library, 'examples/shop/charts'), join(folder, 'charts'));
   const linked = replaced(source, /'cdk8s-data'/, JSON.stringify(join(library, 'lib')));
   writeFileSync(
     join(folder, 'main.js'),
@@ -57,29 +60,14 @@ function project(folder: string, source: string, library: string = ROOT): string
   return folder;
 }
 
-/** Returns the CPU time of a command with its children. */
-function cpuSeconds(cwd: string, ...command: string[]): number {
-  const { status, stdout, stderr } = spawnSync('bash', ['-c', '"$@" > /dev/null && times', 'bash', ...command], {
-    cwd,
-    encoding: 'utf8',
-    env: { ...process.env, LC_ALL: 'C' },
-  });
-  if (status !== 0) throw new Error(`${command.join(' ')} failed: ${stderr}`);
-  const [, ofChildren] = stdout.split('\n');
-  return [...ofChildren.matchAll(/(\d+)m([\d.]+)s/g)].reduce(
-    (sum, [, minutes, seconds]) => sum + 60 * Number(minutes) + Number(seconds),
-    0,
-  );
-}
-
 /**
- * Returns the CPU time of a program, without and with its subprocesses. For the third-party chart of each stack, cdk8s
- * starts Helm and another Node.js.
+ * Returns the CPU time of a program without its subprocesses: for the third-party chart of each stack, cdk8s starts
+ * Helm and another Node.js.
  */
-function synthesize(folder: string): { own: number; all: number } {
-  const all = cpuSeconds(folder, process.execPath, 'main.js');
+function synthesize(folder: string): number {
+  cpuSeconds(folder, process.execPath, 'main.js');
   const { user, system } = JSON.parse(readFileSync(join(folder, 'usage.json'), 'utf8'));
-  return { own: (user + system) / 1e6, all };
+  return (user + system) / 1e6;
 }
 
 function manifestsIn(folder: string): string {
@@ -105,81 +93,51 @@ function chartOf(folder: string, manifests: string): string {
 /** Prints the table, a row at a time. */
 export function measureStacks(
   scratch: string,
-  { rounds, charts }: StackOptions,
+  { rounds, charts, other }: StackOptions,
   print: (...lines: string[]) => void,
 ): void {
   if (spawnSync('helm', ['version']).status !== 0) {
     throw new Error('examples/shop and the baseline need helm. Put it on the PATH.');
   }
-  const example = readFileSync(join(SHOP, 'main.ts'), 'utf8');
-  const first = project(join(scratch, 'first'), withStacks(example, 1));
+  const projectOf = (library: string, stacks: number) => {
+    const example = readFileSync(join(library, 'examples/shop/main.ts'), 'utf8');
+    return project(mkdtempSync(join(scratch, 'stacks-')), withStacks(example, stacks), library);
+  };
+  const first = projectOf(ROOT, 1);
   synthesize(first);
-
   const baselines = charts
     ? readdirSync(charts).map((name) => join(charts, name))
     : [chartOf(join(scratch, 'chart'), manifestsIn(first))];
-  const render = (chart: string) =>
-    median(
-      Array.from({ length: HELM_RUNS }, () => cpuSeconds(scratch, 'helm', 'template', 'shop', chart)),
-      (seconds) => seconds,
-    );
-  const helm = baselines.reduce((sum, chart) => sum + render(chart), 0);
-  print(
-    `Baseline for each stack: \`helm template\` of ${charts ? readdirSync(charts).join(', ') : 'a chart with the same objects'}, ${helm.toFixed(2)} CPU seconds.`,
-    '',
-    ...markdownHeader(['program', 'objects', 'CPU seconds', 'per stack', 'with subprocesses', 'baseline', 'ratio'], {
-      compact: true,
-    }),
-  );
-  const programs = [
-    { title: '`examples/shop`, with 2 stacks', source: example, stacks: 2, runs: rounds[0][1] },
-    ...rounds.map(([stacks, runs]) => ({
-      title: `${stacks} production stack${stacks === 1 ? '' : 's'}`,
-      source: withStacks(example, stacks),
-      stacks,
-      runs,
-    })),
+  const render = () =>
+    baselines.reduce((sum, chart) => sum + cpuSeconds(scratch, 'helm', 'template', 'shop', chart), 0);
+  const start = () => cpuSeconds(first, process.execPath, '--require', 'cdk8s-plus-27', '/dev/null');
+
+  const columns = [
+    'stacks',
+    'objects',
+    'CPU seconds',
+    'of which Node.js and cdk8s start',
+    'Helm',
+    'ratio',
+    'without that start',
   ];
-  for (const [index, { title, source, stacks, runs }] of programs.entries()) {
-    const folder = project(join(scratch, `program-${index}`), source);
-    const measured = Array.from({ length: runs }, () => synthesize(folder));
-    const [own, all] = [median(measured, (run) => run.own), median(measured, (run) => run.all)];
-    const figures = [own, own / stacks, all, helm * stacks, own / (helm * stacks)].map((figure) => figure.toFixed(2));
+  print(...markdownHeader([...columns, ...(other ? [`ratio of ${other}`] : [])], { compact: true }));
+  for (const [stacks, runs] of rounds) {
+    const folders = [ROOT, ...(other ? [other] : [])].map((library) => projectOf(library, stacks));
+    const [once, floor, own, ...others] = mediansByTurns(runs, [
+      render,
+      start,
+      ...folders.map((folder) => () => synthesize(folder)),
+    ]);
+    const helm = once * stacks;
+    const ratios = [own, own - floor, ...others].map((seconds) => seconds / helm);
+    const objects = manifestsIn(folders[0]).match(/^kind: /gm)!.length;
     print(
       markdownRow([
-        title,
-        manifestsIn(folder)
-          .match(/^kind: /gm)!
-          .length.toLocaleString('en'),
-        ...figures,
+        stacks,
+        objects.toLocaleString('en'),
+        ...[own, floor, helm, ...ratios].map((one) => one.toFixed(2)),
       ]),
     );
-  }
-}
-
-function percent(share: number): string {
-  return share.toLocaleString('en', { style: 'percent', signDisplay: 'exceptZero' });
-}
-
-/** Prints the table in which this version and the compiled checkout of a release synthesize that release's stack. */
-export function compareWithRelease(
-  scratch: string,
-  release: string,
-  rounds: StackOptions['rounds'],
-  print: (...lines: string[]) => void,
-): void {
-  const example = readFileSync(join(release, 'examples/shop/main.ts'), 'utf8');
-  const columns = ['stacks', 'runs of each', 'release', 'this version', 'difference', 'half of the pairs'];
-  print(...markdownHeader(columns, { compact: true }));
-  for (const [stacks, runs] of rounds) {
-    const folders = [release, ROOT].map((library, i) =>
-      project(join(scratch, `compared-${stacks}-${i}`), withStacks(example, stacks), library),
-    );
-    const measured = Array.from({ length: runs }, () => folders.map((folder) => synthesize(folder).own));
-    const [before, now] = [0, 1].map((i) => median(measured, (run) => run[i]));
-    // The speed of a machine drifts, so each run is compared with its neighbour.
-    const differences = measured.map(([released, current]) => current / released - 1).sort((a, b) => a - b);
-    const [low, middle, high] = [0.25, 0.5, 0.75].map((share) => percent(differences[Math.round(share * (runs - 1))]));
-    print(markdownRow([String(stacks), String(runs), before.toFixed(2), now.toFixed(2), middle, `${low} to ${high}`]));
   }
 }

@@ -1,15 +1,14 @@
 /*
- * Measures the cost of synthesis: examples/shop and 20 and 200 of its stacks against Helm (stacks.ts); 1, 100 and 1,000
+ * Measures the cost of synthesis: 1, 20 and 200 stacks of examples/shop against Helm (stacks.ts); 1, 100 and 1,000
  * Kafka clusters in one app, all in one chart and one chart per cluster, against plain ApiObjects with the same content
- * in the same process; and the cost of importing the package. docs/reference/performance.md explains the results.
+ * in the same process. docs/reference/performance.md explains the results.
  *
  *   npm run bench                        prints the tables
  *   npm run bench -- --quick             up to 20 stacks and 100 clusters, and fewer runs
  *   npm run bench -- --stacks            only the first table
  *   npm run bench -- --charts <folder>   the baseline of a stack is `helm template` of each chart in that folder
- *   npm run bench -- --release <folder>  only a comparison with this compiled checkout of a release
+ *   npm run bench -- --other <folder>    the first table also has this compiled checkout
  */
-import { execFileSync } from 'child_process';
 import { existsSync, mkdtempSync, rmSync } from 'fs';
 import { createRequire } from 'module';
 import { cpus, loadavg, tmpdir } from 'os';
@@ -17,7 +16,7 @@ import { join, resolve } from 'path';
 import { parseArgs } from 'util';
 import { ApiObject, ApiObjectProps, App, Chart, Size, Testing } from 'cdk8s';
 import { median } from './median';
-import { compareWithRelease, measureStacks } from './stacks';
+import { measureStacks } from './stacks';
 import { markdownHeader, markdownRow } from '../src/cli/command/table';
 import type * as Library from 'cdk8s-data';
 
@@ -29,13 +28,13 @@ if (!existsSync(join(ROOT, 'lib', 'index.js'))) {
 const { DataStorage, Failure, KafkaCluster, KafkaVersion, Platform }: typeof Library =
   createRequire(__filename)('../lib');
 const {
-  values: { quick, stacks: onlyStacks, charts, release },
+  values: { quick, stacks: onlyStacks, charts, other },
 } = parseArgs({
   options: {
     quick: { type: 'boolean' },
     stacks: { type: 'boolean' },
     charts: { type: 'string' },
-    release: { type: 'string' },
+    other: { type: 'string' },
   },
 });
 /**
@@ -49,11 +48,6 @@ const ALL_ROUNDS: [clusters: number, oneChart: number, chartEach: number][] = [
 const QUICK_ROUNDS: typeof ALL_ROUNDS = [
   [1, 7, 7],
   [100, 3, 3],
-];
-/** The numbers of stacks in the comparison with a release, each with the number of runs. */
-const RELEASE_ROUNDS: [stacks: number, runs: number][] = [
-  [1, 41],
-  [20, 13],
 ];
 const rounds = quick ? QUICK_ROUNDS : ALL_ROUNDS;
 
@@ -181,44 +175,6 @@ function compare(outdir: string, texts: Map<string, string>, shape: Shape, clust
   };
 }
 
-// ---- the other costs
-
-/** The imports of the first program in README.md. */
-const KAFKA = 'DataStorage, Failure, KafkaCluster, KafkaVersion, Platform';
-
-/** Processor time of a script in a fresh process that has loaded `first`, in milliseconds. */
-function loadMs(first: string | undefined, script: string): number {
-  const text = `
-    (async () => {
-      ${first === undefined ? '' : `require(${JSON.stringify(first)});`}
-      const start = process.cpuUsage();
-      ${script};
-      const { user, system } = process.cpuUsage(start);
-      console.log((user + system) / 1000);
-    })();`;
-  return Number(execFileSync(process.execPath, ['-e', text], { cwd: ROOT, encoding: 'utf8' }));
-}
-
-function importTable(): string[] {
-  const times = quick ? 5 : 15;
-  const ms = (first: string | undefined, script: string) =>
-    median(
-      Array.from({ length: times }, () => loadMs(first, script)),
-      (each) => each,
-    ).toFixed(0);
-  const plus = 'cdk8s-plus-27';
-  return [
-    ...markdownHeader(['loading, in a fresh process', 'CPU ms'], { compact: true }),
-    markdownRow(['cdk8s-plus-27, with cdk8s and constructs', ms(undefined, `require('${plus}')`)]),
-    markdownRow(['after it, cdk8s-data', ms(plus, "require('./lib')")]),
-    markdownRow([
-      'after it, cdk8s-data and the classes of a Kafka cluster',
-      ms(plus, `const { ${KAFKA} } = require('./lib')`),
-    ]),
-    markdownRow(['after it, cdk8s-data in an ES module, with all classes', ms(plus, "await import('./lib/index.js')")]),
-  ];
-}
-
 // ---- the report
 
 function row(result: Result): string {
@@ -254,21 +210,21 @@ function main(): void {
       `${cpus().length} cores (${cpus()[0]?.model.trim()}), Node ${process.version}, ${process.platform} ${process.arch}, load ${loadavg()[0].toFixed(1)}`,
       '',
     );
-    if (release) return compareWithRelease(outdir, resolve(release), RELEASE_ROUNDS, say);
     measureStacks(
       outdir,
       {
         rounds: quick
           ? [
-              [1, 3],
-              [20, 1],
+              [1, 7],
+              [20, 3],
             ]
           : [
-              [1, 5],
-              [20, 3],
+              [1, 21],
+              [20, 5],
               [200, 1],
             ],
         charts: charts && resolve(charts),
+        other: other && resolve(other),
       },
       say,
     );
@@ -302,7 +258,7 @@ function main(): void {
         say(row(result));
       }
     }
-    say('', 'Linear:', ...SHAPES.map((shape) => linearity(results, shape)), '', ...importTable());
+    say('', 'Linear:', ...SHAPES.map((shape) => linearity(results, shape)));
   } finally {
     rmSync(outdir, { recursive: true, force: true });
   }
