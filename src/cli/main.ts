@@ -4,13 +4,12 @@
 
 /* eslint-disable @typescript-eslint/no-require-imports -- `import()` would start the slower loader of ES modules */
 
-import { readFileSync } from 'fs';
-import { join } from 'path';
 import { refuse } from './command/arguments';
 import { colorVerdicts, hasColors, VerdictPatterns } from './command/color';
 import { misspellingHint } from './command/misspelling';
 import { withProgress } from './command/progress';
 import { CommandResult, errorResult } from './command/result';
+import { readLibraryVersion } from '../core/props/library-version';
 
 /** The exports of `cli.ts` in the folder of a command. `usage.ts` beside it exports `USAGE`. */
 interface Command {
@@ -61,7 +60,7 @@ export async function run(args: string[], { inColor = false } = {}): Promise<Com
   if ([...HELP_OPTIONS, 'help'].includes(name)) {
     return COMMAND_NAMES.includes(rest[0]) ? run([rest[0], '--help']) : printed(USAGE);
   }
-  if (['--version', '-v', '-V', 'version'].includes(name)) return printed(`${packageVersion()}\n`);
+  if (['--version', '-v', '-V', 'version'].includes(name)) return printed(`${readLibraryVersion()}\n`);
   try {
     if (!COMMAND_NAMES.includes(name)) refuseCommand(name);
     if (rest.some((arg) => HELP_OPTIONS.includes(arg))) return printed(require(`./${name}/usage`).USAGE);
@@ -91,10 +90,6 @@ function refuseCommand(name: string): never {
 
 function printed(out: string): CommandResult {
   return { exitCode: 0, out, err: '' };
-}
-
-function packageVersion(): string {
-  return JSON.parse(readFileSync(join(__dirname, '../../package.json'), 'utf8')).version;
 }
 
 /** Runs the command line of this process. */

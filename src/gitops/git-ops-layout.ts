@@ -11,6 +11,7 @@ import { chartApiObjects } from './objects';
 import { ResourceHealth } from './resource-health';
 import { Stage, STAGES } from './stage';
 import { refuse, warn } from '../core/guarantees/message';
+import { PlainObject } from '../core/manifests/write/plain-object';
 import { addUniqueNameValidation } from '../render/unique-names';
 import { markDeployedSeparately } from '../workloads/grantees/granted-hook';
 
@@ -109,7 +110,7 @@ export class GitOpsLayout extends Chart {
 
   private addMissingObjects(objects: Record<string, ApiObjectProps>): void {
     for (const [id, object] of Object.entries(objects)) {
-      if (!this.node.tryFindChild(id)) new ApiObject(this, id, object);
+      if (!this.node.tryFindChild(id)) new PlainObject(this, id, object);
     }
   }
 

@@ -3,6 +3,7 @@ import { Call, Library, staticCall } from './library';
 import { checkCall, withOtherMistakes } from './mistakes';
 import { privateConstructorMessage } from './private-constructor';
 import { trackWarnings } from '../guarantees/warning-log';
+import { recordCall } from '../program/recording';
 
 type Callable = (this: unknown, ...args: any[]) => any;
 
@@ -31,7 +32,7 @@ export class CheckedCalls {
         const bySubclass = newTarget !== proxy;
         const call = { ...staticCall(name, `new ${name}`, constructs ?? {}, args), bySubclass };
         if (constructs === undefined) throw new Error(privateConstructorMessage(this.library, call));
-        return this.runChecked(call, () => Reflect.construct(target, args, bySubclass ? newTarget : target));
+        return this.runChecked(call, undefined, () => Reflect.construct(target, args, bySubclass ? newTarget : target));
       },
       get: (target, key, receiver) => {
         const value = Reflect.get(target, key, receiver);
@@ -69,7 +70,9 @@ export class CheckedCalls {
     const run = (object: unknown, args: unknown[]) => {
       if (Construct.isConstruct(object)) trackWarnings(object);
       const call = toCall(object, args);
-      const result = this.runChecked(call, () => called.apply(object, args));
+      const result = this.runChecked(call, isFactory ? undefined : (object as object), () =>
+        called.apply(object, args),
+      );
       if (typeof result !== 'object' || result === null) return result;
       if (call.shape.gives !== undefined) this.wrapMethods(call.shape.gives, result);
       if (isFactory) this.library.origins.set(result, call);
@@ -82,12 +85,12 @@ export class CheckedCalls {
   }
 
   /** Runs a call only if all its arguments have the declared names and types. */
-  private runChecked<T>(call: Call, run: () => T): T {
+  private runChecked<T>(call: Call, receiver: object | undefined, run: () => T): T {
     checkCall(this.library, call);
     const scope = call.args.find(Construct.isConstruct);
     if (scope) trackWarnings(scope);
     try {
-      return run();
+      return recordCall(this.library, call, receiver, run);
     } catch (error) {
       throw withOtherMistakes(this.library, call, error);
     }

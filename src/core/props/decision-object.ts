@@ -1,4 +1,3 @@
-import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
 import { DataRole, DecisionOptions } from './decision';
 import { suggestValidSpelling } from './hint-code';
@@ -14,6 +13,7 @@ import {
   Declaration,
 } from '../manifests/decision-declaration';
 import type * as k8s from '../manifests/k8s';
+import { PlainObject } from '../manifests/write/plain-object';
 import { ExposureType, CloudIdentity, ObjectStoreKind, ObjectStoreRequest, WorkloadPlan } from '../plan';
 import { withoutUndefined } from '../plan/absent';
 
@@ -74,7 +74,7 @@ export function declareDecision(scope: Construct, options: DecisionOptions, work
     acceptedRisks: plan.acceptedRisks,
     ties: providerTies(plan),
   };
-  new ApiObject(scope, 'decision', {
+  new PlainObject(scope, 'decision', {
     apiVersion: 'v1',
     kind: 'ConfigMap',
     metadata: {

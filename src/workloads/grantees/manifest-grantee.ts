@@ -5,6 +5,7 @@ import { changePodTemplates } from './pod-templates';
 import type * as k8s from '../../core/manifests/k8s';
 import { PodTemplate, podTemplatesIn } from '../../core/manifests/pod-specs';
 import { asMap, asItems } from '../../core/manifests/value';
+import { noteGrantedNames } from '../../core/manifests/write/authors';
 import { chartNamespace } from '../../core/props/construct';
 import { contentHash } from '../../render/builtin/content-hash';
 import { MAX_CA_BYTES } from '../../render/builtin/init-containers/ca-bundle';
@@ -41,7 +42,7 @@ export class ManifestGrantee implements Grantee {
     this.chart = object.chart;
     this.namespaceName = object.metadata.namespace ?? chartNamespace(object.chart);
     const templates = podTemplatesIn(object.toJson());
-    this.containersByTemplate = templates.map(({ pod }) => manifestContainers(pod.spec));
+    this.containersByTemplate = templates.map(({ pod }) => manifestContainers(object, pod.spec));
     this.podLabels = findSelectorLabels(templates) ?? { [CLIENT_LABEL]: contentHash([object.kind, object.name], 16) };
     changePodTemplates(object, (pod, position) => this.addGrants(pod, this.containersByTemplate[position] ?? []));
   }
@@ -81,11 +82,11 @@ function findSelectorLabels(templates: PodTemplate[]): Record<string, string> | 
     : undefined;
 }
 
-function manifestContainers(spec: k8s.PodSpec): ManifestContainer[] {
+function manifestContainers(object: ApiObject, spec: k8s.PodSpec): ManifestContainer[] {
   return [
-    ...asItems(spec.containers).map((container) => new ManifestContainer(container, true)),
+    ...asItems(spec.containers).map((container) => new ManifestContainer(object, container, true)),
     ...asItems(spec.initContainers).map(
-      (container) => new ManifestContainer(container, container.restartPolicy === 'Always'),
+      (container) => new ManifestContainer(object, container, container.restartPolicy === 'Always'),
     ),
   ];
 }
@@ -97,6 +98,7 @@ class ManifestContainer implements GranteeContainer {
   private readonly variables = new Map<string, GrantedValue>();
 
   constructor(
+    private readonly object: ApiObject,
     container: k8s.Container,
     public readonly longRunning: boolean,
   ) {
@@ -110,10 +112,15 @@ class ManifestContainer implements GranteeContainer {
 
   public mount(folders: GrantedFolder[]): void {
     this.folders.push(...folders);
+    noteGrantedNames(
+      this.object,
+      folders.map(({ volumeName }) => volumeName),
+    );
   }
 
   public setVariables(variables: Record<string, GrantedValue>): void {
     for (const [name, value] of Object.entries(variables)) this.variables.set(name, value);
+    noteGrantedNames(this.object, Object.keys(variables));
   }
 
   /**

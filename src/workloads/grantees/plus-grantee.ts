@@ -14,6 +14,7 @@ import { GrantedFolder, GrantedValue, Grantee, GranteeContainer } from './grante
 import { changePodTemplates } from './pod-templates';
 import { memoize } from '../../core/manifests/lookups';
 import { asItems } from '../../core/manifests/value';
+import { noteGrantedNames } from '../../core/manifests/write/authors';
 import { MIB } from '../../core/props/bytes';
 import { chartNamespace } from '../../core/props/construct';
 import { referencedNames } from '../../core/props/variable-references';
@@ -69,12 +70,17 @@ export class PlusGrantee implements Grantee {
       hasVariable: (name) => name in container.env.variables,
       mount: (folders) => {
         keepStatefulSetVolumes(this.construct);
+        noteGrantedNames(
+          this.object,
+          folders.map(({ volumeName }) => volumeName),
+        );
         for (const folder of folders) container.mount(folder.path, this.findOrCreateVolume(folder), { readOnly: true });
       },
       setVariables: (variables) => {
         const ownTexts = Object.values(container.env.variables).flatMap(({ value }) => value ?? []);
         const referenced = referencedNames(...ownTexts.map(String)).filter((name) => Object.hasOwn(variables, name));
         if (referenced.length > 0) this.moveToFront(container.name, referenced);
+        noteGrantedNames(this.object, Object.keys(variables));
         for (const [name, value] of Object.entries(variables)) container.env.addVariable(name, envValue(value));
       },
     };

@@ -1,5 +1,6 @@
 import { ApiObject, ApiObjectProps, JsonPatch, Lazy } from 'cdk8s';
 import { Construct } from 'constructs';
+import { noteCreatedObject } from './authors';
 import { hasCustomResolvers } from './resolvers';
 import { sortedKeys } from '../value';
 
@@ -13,6 +14,12 @@ export class PlainObject extends ApiObject {
     protected readonly manifest: ApiObjectProps,
   ) {
     super(scope, id, manifest);
+    noteCreatedObject(this);
+  }
+
+  /** The patches in the order in which they are applied. */
+  public get appliedPatches(): JsonPatch[] {
+    return [...this.jsonPatches];
   }
 
   public addJsonPatch(...patches: JsonPatch[]): void {

@@ -32,11 +32,6 @@ export class PlannedObject extends PlainObject {
     return this.manifest.metadata?.annotations ?? {};
   }
 
-  /** The patches in the order in which they are applied. */
-  public get appliedPatches(): JsonPatch[] {
-    return [...this.jsonPatches];
-  }
-
   /** The number of patches. */
   public get patchCount(): number {
     return this.jsonPatches.length;

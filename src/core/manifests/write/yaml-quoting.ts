@@ -1,6 +1,7 @@
 import { App, Yaml } from 'cdk8s';
 import { IConstruct } from 'constructs';
 import { adoptApp } from './app-copy';
+import { runWithFileEndings } from './file-endings';
 import { isForeignTemplate, runWithoutForeignTemplates } from './foreign-templates';
 import { fasterWriter } from './plain-yaml';
 import { synthWithSingleValidation } from './single-validation';
@@ -167,7 +168,8 @@ function wrapSynthMethod<T>(method: (this: App) => T, writer: typeof Yaml): (thi
   return function () {
     if (!registeredApps.has(this)) return method.call(this);
     try {
-      return runWithSafeQuoting(() => synthWithSingleValidation(this, () => method.call(this)), writer);
+      const synthesize = () => synthWithSingleValidation(this, () => method.call(this));
+      return runWithSafeQuoting(() => runWithFileEndings(this, writer, synthesize), writer);
     } finally {
       fasterWriters.delete(writer.stringify);
     }

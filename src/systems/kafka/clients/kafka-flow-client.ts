@@ -7,6 +7,7 @@ import { FlowServer } from '../../../core/flow/flow-server';
 import { withShadedClassNames } from '../../../core/flow/shaded';
 import { SOURCE_TOPICS_ANNOTATION } from '../../../core/flow/source-topics';
 import { refuse } from '../../../core/guarantees/message';
+import { noteCreatedObject } from '../../../core/manifests/write/authors';
 import { SecretMountPlan } from '../../../core/plan';
 import { withoutUndefined } from '../../../core/plan/absent';
 import { propertiesFile } from '../../../core/props/properties-file';
@@ -61,6 +62,7 @@ export class KafkaFlowClient extends Construct {
       metadata: { name, namespace: client.namespaceName },
       data: { 'client.properties': propertiesFile({ ...props.properties, ...CONSUMER_SETTINGS }) },
     });
+    noteCreatedObject(this.configMap);
     this.sharedConnection = {
       server: {
         system: 'kafka',

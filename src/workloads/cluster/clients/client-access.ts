@@ -1,4 +1,4 @@
-import { Chart } from 'cdk8s';
+import { ApiObjectMetadata, Chart } from 'cdk8s';
 import { ConfigMap, INetworkPolicyPeer, Namespaces, NetworkPolicy, NetworkPolicyPort, Pods } from 'cdk8s-plus-27';
 import { Construct, IConstruct } from 'constructs';
 import { recordGrantCa } from './ca-bundle';
@@ -11,6 +11,7 @@ import { ClientProtocol, ClientUser } from './protocol';
 import { ClientLocation, crossNamespaceName, SecretCopies } from './secret-copies';
 import { ShareOptions } from './share-options';
 import { InvalidValue, refuse } from '../../../core/guarantees/message';
+import { noteCreatedObject } from '../../../core/manifests/write/authors';
 import { checkNetworkPolicyPeer } from '../../../core/props/cdk8s-plus';
 import { chartNamespace } from '../../../core/props/construct';
 import { Grantee, GranteeContainer } from '../../grantees/grantee';
@@ -207,10 +208,12 @@ export class ClientAccess<User extends ClientUser> {
     const ports = portNumbers.map((number) => NetworkPolicyPort.tcp(number));
     const policy =
       this.policiesByGroup.get(name) ??
-      new NetworkPolicy(cluster, `policy-${name}`, {
-        metadata: { name: `${cluster.clusterName}-${name}`, namespace: cluster.namespaceName },
-        selector: cluster,
-      });
+      noteCreatedObject(
+        new NetworkPolicy(cluster, `policy-${name}`, {
+          metadata: { name: `${cluster.clusterName}-${name}`, namespace: cluster.namespaceName },
+          selector: cluster,
+        }),
+      );
     policy.addIngressRule(peer, ports);
     this.policiesByGroup.set(name, policy);
   }
@@ -267,10 +270,14 @@ export class ClientAccess<User extends ClientUser> {
     const name = crossNamespaceName(this.cluster, user.userName);
     const id = `ConfigMap-${name}-in-${namespaceName}`;
     if (!this.otherNamespaceConfigMaps.has(id)) {
-      new ConfigMap(chart, id, { metadata: { name, namespace: namespaceName }, data: this.protocol.clientFiles(user) });
+      this.addClientFiles(chart, id, { name, namespace: namespaceName }, user);
     }
     this.otherNamespaceConfigMaps.add(id);
     return name;
+  }
+
+  private addClientFiles(scope: IConstruct, id: string, metadata: ApiObjectMetadata, user: User): void {
+    noteCreatedObject(new ConfigMap(scope, id, { metadata, data: this.protocol.clientFiles(user) }));
   }
 
   /** Returns the name of the ConfigMap with the files of a user's clients, which all its workloads mount. */
@@ -278,12 +285,7 @@ export class ClientAccess<User extends ClientUser> {
     const { clusterName, namespaceName, node } = this.cluster;
     const name = `${clusterName}-${user.userName}-client`;
     const id = `config-${user.userName}`;
-    if (!node.tryFindChild(id)) {
-      new ConfigMap(this.cluster, id, {
-        metadata: { name, namespace: namespaceName },
-        data: this.protocol.clientFiles(user),
-      });
-    }
+    if (!node.tryFindChild(id)) this.addClientFiles(this.cluster, id, { name, namespace: namespaceName }, user);
     return name;
   }
 

@@ -1,4 +1,4 @@
-import { ApiObject, Chart } from 'cdk8s';
+import { Chart } from 'cdk8s';
 import { Construct, IConstruct } from 'constructs';
 import { ClientSecrets } from './credentials';
 import { ClientUser } from './protocol';
@@ -7,6 +7,7 @@ import { refuse } from '../../../core/guarantees/message';
 import { refuseUnlessAccepted } from '../../../core/guarantees/named-violations';
 import { Rule } from '../../../core/guarantees/rule';
 import { memoize } from '../../../core/manifests/lookups';
+import { PlainObject } from '../../../core/manifests/write/plain-object';
 import { CA_KEY } from '../../../render/builtin/init-containers/ca-bundle';
 import { SecretCopy, secretCopy } from '../../../render/builtin/volumes/secret-copy';
 import { secretRegister } from '../../../render/secret-register';
@@ -150,7 +151,7 @@ export class SecretCopies<User extends ClientUser> {
       sourceNamespace: this.cluster.namespaceName,
       targetNamespace: namespaceName,
     });
-    for (const manifest of source) new ApiObject(this.cluster, `${manifest.kind}-${id}`, manifest);
-    for (const manifest of target) new ApiObject(chart, `${manifest.kind}-${id}`, manifest);
+    for (const manifest of source) new PlainObject(this.cluster, `${manifest.kind}-${id}`, manifest);
+    for (const manifest of target) new PlainObject(chart, `${manifest.kind}-${id}`, manifest);
   }
 }
