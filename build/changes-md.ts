@@ -54,6 +54,19 @@ const ACCEPTED = `
   value: 200Gi
 `.trim();
 
+/** `...` stands for omitted text. */
+export const REPORT_EXAMPLE = `
+must not be applied unchanged: 1 of 3 changes needs a fix
+
+KafkaCluster shop/events
+  STOP    storage: 100Gi -> 50Gi                 forbidden by Kubernetes: a volume can't shrink (change/claim-templates in StatefulSet shop/events-broker)
+            fix: keep the size, ... write storage: DataStorage.persistent(Size.gibibytes(100)) again
+  ok      resources.memory.request: 8Gi -> 12Gi  rolling restart of events-broker
+  ok      topic audit removed                    the topic and its records stay in Kafka
+
+Rolling restart: StatefulSet shop/events-broker. Apply only while all their pods are Ready. No downtime. ...
+`.trim();
+
 export function changesMarkdown(): string {
   const worstFirst = [...CLASSES_BY_SEVERITY].reverse();
   return [
@@ -72,6 +85,23 @@ export function changesMarkdown(): string {
     '```text',
     USAGE.trimEnd(),
     '```',
+    '',
+    '## Read the report',
+    '',
+    'The first line is the verdict. For a program that uses this library, each change has a line with its prop, both values and its effect. The last line says what restarts.',
+    '',
+    '```text',
+    REPORT_EXAMPLE,
+    '```',
+    '',
+    '`STOP` makes the command fail. `review` marks a change that was not judged, or after which a system survives less.',
+    '',
+    'The Jobs, files and hashes that follow from a prop are omitted; `--all` lists them. A finding that fails, is accepted or was not judged is always shown. A field that no prop explains keeps',
+    "its line: a patch, an edit of the file, or a field of your own workload. An upgrade of the library is one change. Other tools' manifests are reported by object and field.",
+    '',
+    'The words come from the `# cdk8s-data` comments at the end of each synthesized file, which hold the props without their [secrets](README.md#secrets-in-the-output). The verdict comes from the objects alone.',
+    'Names and values show which of several edits has caused a finding. If they do not, the line names all that may have. The record has no code of your own engine and no contents of folders, so a change of',
+    'those counts as an effect of a prop that changes with it.',
     '',
     '## Input',
     '',
@@ -110,7 +140,7 @@ export function changesMarkdown(): string {
     '',
     '## Restarts and downtime',
     '',
-    'The output tells three kinds of restarts apart, and its summary counts the workloads that have them. A finding of another class adds its restart: \`also downtime\`. A changed ConfigMap or Secret that a restarted workload reads is marked `read at the restart`, and is not counted.',
+    'The last line tells three kinds of restarts apart. In a list of objects, a finding of another class adds its restart: \`also downtime\`. A changed ConfigMap or Secret that a restarted workload reads is marked `read at the restart`, and is not counted.',
     '',
     ...head('output', 'what happens', 'fails with'),
     row(
@@ -131,7 +161,7 @@ export function changesMarkdown(): string {
     'Topics, users and stream processors are not Kubernetes objects. The command reads them from the Jobs and files of this library, and shows them under the name of the class that declares',
     'them: `KafkaTopic orders/events/orders` is the topic `orders` of the cluster `events` in the namespace `orders`. Only changes with a consequence are shown.',
     '',
-    'The section `access` lists [each gained and lost right](access.md#review-the-rights-of-a-change) of workloads and users.',
+    'The report lists [each gained and lost right](access.md#review-the-rights-of-a-change) of workloads and users.',
     '',
     '## Accept a finding',
     '',
@@ -282,6 +312,10 @@ export function changesMarkdown(): string {
     ),
     row('`findings[].judged`', 'false if the effect of the change is not known; its class is then `in place`'),
     row('`findings[].data`', '`likely`, `unknown` or `none`: whether the change [touches data](signs-of-data.md)'),
+    row(
+      '`changes[]`',
+      'the lines of [a program](#read-the-report): `construct`, `change`, `status`, and `findings` with their positions in the list above',
+    ),
     row('`access`', '[the gained, lost and unknown rights](access.md#json-output)'),
     row('`notes[]`', 'skipped documents: `file`, `line`, `text`'),
     row('`warnings[]`', 'rules and accepted findings that match no change'),

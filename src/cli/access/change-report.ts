@@ -1,5 +1,5 @@
 /*
- * The section `access` in the reports of `check`. It is never shortened.
+ * The section `access` in the reports of `check`. It omits no right.
  */
 
 import { AccessChanges, ChangedRight, hasAccessChanges } from './changes';
@@ -8,6 +8,8 @@ import { groupByKeys } from '../../core/manifests/lookups';
 import { joinBlocks } from '../command/lines';
 import { escapeMarkdown, markdownCode } from '../command/markdown';
 import { markdownTable, textTable } from '../command/table';
+
+const MAX_RIGHTS_IN_LINE = 4;
 
 interface Row {
   readonly sign: '+' | '-';
@@ -57,6 +59,16 @@ export function formatAccessText(changes: AccessChanges): string {
     remarks === '' ? resource : `${resource} (${remarks})`,
   ]);
   return joinBlocks([['access', ...[...textTable(rows), ...listNotes(changes)].map((line) => `  ${line}`)]]);
+}
+
+/** Returns a few changed rights as one line. Returns undefined for more, and if some rights are unknown. */
+export function formatAccessLine(changes: AccessChanges): string | undefined {
+  const rights = listRows(changes).map(
+    ({ sign, holder, actions, resource, remarks }) =>
+      `${holder} ${sign === '+' ? 'gains' : 'loses'} ${actions} on ${resource}${remarks && ` (${remarks})`}`,
+  );
+  const isShort = rights.length > 0 && rights.length <= MAX_RIGHTS_IN_LINE && changes.unknown.length === 0;
+  return isShort ? joinBlocks([[`Access: ${rights.join('; ')}.`]]) : undefined;
 }
 
 /** Returns the paragraphs of the section in a comment on a pull request. */

@@ -7,8 +7,10 @@ import { Side } from './input/sides';
 import { formatGithubReport } from './output/github';
 import { formatJsonReport } from './output/json';
 import { formatMarkdownReport } from './output/markdown';
+import { reportOfObjects, reportOfProgram } from './output/report';
 import { formatTextReport } from './output/text';
 import { isUnlisted, needsNoComment } from './output/unlisted';
+import { explainFindings } from './program/explain';
 import { decideVerdict } from './verdict';
 import { stringifyJson } from '../../core/manifests/json-text';
 import { Note } from '../../core/manifests/read/manifests';
@@ -19,9 +21,10 @@ import { CommandResult } from '../command/result';
 import { notesOfReadFiles } from '../repository/repository';
 
 export const VERDICTS: VerdictPatterns = {
-  good: /^(can be applied|nothing (else )?changes)\b/gm,
-  doubtful: /(?<=^ {2})(data movement|downtime|survives less|not judged)\b|^(no problem found|nothing fails), but .*/gm,
-  bad: /(?<=^ {2})(destroys data|forbidden by Kubernetes|impossible|needs two steps)\b|^must not be applied.*/gm,
+  good: /^(can be applied|nothing changes)\b|(?<=^ {2})ok\b/gm,
+  doubtful:
+    /(?<=^ {2})(data movement|downtime|survives less|not judged|review)\b|^(no problem found|nothing fails), but .*/gm,
+  bad: /(?<=^ {2})(destroys data|forbidden by Kubernetes|impossible|needs two steps|STOP)\b|^must not be applied.*/gm,
 };
 
 /** Runs the command `check` with its arguments. */
@@ -54,13 +57,15 @@ export function check(options: Arguments): { exitCode: number; formatReport(form
       ? []
       : verdict.findings.filter((one) => !one.isUnwantedRestart && (one.implied || (!strict && isUnlisted(one)))),
   );
+  const explanation = explainFindings(verdict.findings, environments);
+  const ofProgram = explanation && reportOfProgram(verdict, explanation, unlisted, strict);
+  const report = (listsAll ? undefined : ofProgram) ?? reportOfObjects(verdict, unlisted);
   const formats = {
     text: () =>
       formatTextReport(
-        verdict,
+        report,
         collectNotes(notesOfReadFiles),
         after.skipped.map(({ file }) => file),
-        unlisted,
       ),
     json: () =>
       formatJsonReport(
@@ -68,15 +73,15 @@ export function check(options: Arguments): { exitCode: number; formatReport(form
         previous,
         next,
         collectNotes(({ notes }) => notes),
+        ofProgram?.constructs ?? [],
       ),
     markdown: () =>
       needsNoComment(verdict) && !listsAll
         ? ''
         : formatMarkdownReport(
-            verdict,
+            report,
             next,
             collectNotes(({ notes }) => notes),
-            unlisted,
           ),
     github: () => formatGithubReport(verdict, strict, unlisted),
   };

@@ -23,8 +23,8 @@ Compares new manifests with the previous ones and reports the effect of applying
   --accepted <file>    reviewed findings, each with object, rule and reason (default: ${ACCEPTED_FILE})
   --strict             also fail if a change was not judged, or if a system survives less
   --fail-on <effect>   also fail for downtime, or for any restart that is not held: downtime or restart
-  --all                also list the objects that each release of a stream processor changes, and, like --strict,
-                       the changes that were not judged and have no sign of data
+  --all                list objects and fields instead of the changes of the program, and also the changes that were
+                       not judged and have no sign of data
   --json               print JSON
   --markdown           print Markdown for a comment on a pull request; without --all, print nothing if no change
                        touches data or fails a rule

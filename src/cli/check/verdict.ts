@@ -117,6 +117,24 @@ export function failsIfStrict({ judged, survivesLess }: ChangeFinding): boolean 
   return !judged || survivesLess === true;
 }
 
+/** The marks of changes in a report, the worst first. */
+const STATUSES = ['STOP', 'review', 'ok'] as const;
+export type Status = (typeof STATUSES)[number];
+
+export function statusOf(finding: ReportedFinding, strict: boolean): Status {
+  if (finding.allowed) return 'ok';
+  if (failsCheck(finding) || (strict && failsIfStrict(finding))) return 'STOP';
+  return failsIfStrict(finding) ? 'review' : 'ok';
+}
+
+export function worstStatus(statuses: readonly Status[]): Status {
+  return STATUSES.find((status) => statuses.includes(status)) ?? 'ok';
+}
+
+export function worstFirst<T>(items: readonly T[], statusOfItem: (item: T) => Status): T[] {
+  return STATUSES.flatMap((status) => items.filter((item) => statusOfItem(item) === status));
+}
+
 /** Joins the equal findings of several environments. */
 function mergeAcrossEnvironments(findings: ReportedFinding[]): ReportedFinding[] {
   if (findings.every(({ environments }) => environments === undefined)) return findings;

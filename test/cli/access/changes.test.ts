@@ -86,7 +86,7 @@ test('equal rights have no section', () => {
 test('a right that changes only the record still gets a comment on the pull request', () => {
   const { out } = folders.compare(synth(withBucket('grantRead')), synth(withBucket('grantReadWrite')));
   expect(out).toMatch(/\+ shop\/web +write +bucket s3:\/\/uploads \(already has read; not limited\)\n/);
-  expect(out).toMatch(/not limited: it has all permissions of its keys or cloud identity.*\n\nnothing else changes\n$/);
+  expect(out).toMatch(/^can be applied: only rights change\n[^]*not limited: it has all permissions of its keys/);
   expect(folders.check('--markdown').out).toContain('| gains | `shop/web` | write | `bucket s3://uploads`<br>');
 });
 

@@ -60,7 +60,7 @@ describe('--allow', () => {
     const { exitCode, out } = check('--allow', 'change/removed-state');
     expect(exitCode).toBe(0);
     expect(out).toContain('destroys data, let through: removed (change/removed-state)');
-    expect(out).toContain('1 destroys data (let through)\ncan be applied');
+    expect(out).toMatch(/^can be applied\n[^]*\n1 destroys data \(let through\)\n$/);
   });
 
   test('lets only that rule through', () => {
@@ -96,6 +96,7 @@ test('the JSON output has the format in docs/commands/check.md', () => {
     next: join(home, 'new'),
     exitCode: 1,
     worst: 'destroys data',
+    changes: [],
     access: { gained: [], lost: [], unknown: [] },
     findings: [
       {
@@ -151,7 +152,7 @@ describe('folders', () => {
     mkdirSync(join(home, 'old'));
     write('new/a.yaml', configMap({}));
     expect(check().out).toMatch(
-      /^ConfigMap shop\/settings \(.*new\/a\.yaml:1\)\n {2}in place: added \(change\/added\)/,
+      /^can be applied\n\nConfigMap shop\/settings \(.*new\/a\.yaml:1\)\n {2}in place: added \(change\/added\)/,
     );
   });
 });

@@ -1,6 +1,7 @@
 import { orders } from './orders';
 import { KafkaVersion } from '../../../src';
 import { compareManifests } from '../../../src/cli/check/compare';
+import { reportOfObjects } from '../../../src/cli/check/output/report';
 import { formatTextReport } from '../../../src/cli/check/output/text';
 import { decideVerdict } from '../../../src/cli/check/verdict';
 
@@ -14,7 +15,7 @@ function said(previous: any[], next: any[]): string {
   const lasting = compareManifests(previous, next).filter(
     ({ rule, object }) => rule !== 'change/task' && !object.name.endsWith('-current'),
   );
-  return formatTextReport(decideVerdict(lasting, []), []);
+  return formatTextReport(reportOfObjects(decideVerdict(lasting, [])), []);
 }
 
 test('six brokers become three with a newer version and larger volumes, and a topic is removed', () => {

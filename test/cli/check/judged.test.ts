@@ -114,7 +114,7 @@ describe('changes that were not judged', () => {
     );
     expect(exitCode).toBe(0);
     expect(out).toMatch(/Store shop\/s \(\S+all\.yaml:\d+\)\n {2}not judged \(change\/unknown-kind\)\n/);
-    expect(out).toContain('1 in place, 1 not judged\nno problem found, but 1 change was not judged: review it\n');
+    expect(out).toMatch(/^no problem found, but 1 change was not judged: review it\n[^]*\n1 in place, 1 not judged\n$/);
   });
 
   test('are refused with --strict, unless they are let through', () => {

@@ -2,6 +2,7 @@ import { orders } from './orders';
 import { compareManifests, judgeChange } from '../../../src/cli/check/compare';
 import { diffManifests } from '../../../src/cli/check/diff/change';
 import { isUnder, formatFieldPath } from '../../../src/cli/check/diff/path';
+import { reportOfObjects } from '../../../src/cli/check/output/report';
 import { formatTextReport } from '../../../src/cli/check/output/text';
 import { ChangeClass } from '../../../src/cli/check/risk/change-class';
 import { decideVerdict } from '../../../src/cli/check/verdict';
@@ -162,7 +163,7 @@ test('each difference is in exactly one finding, and the report always has a res
           expect(above.filter((part) => paths.includes(formatFieldPath(part)))).toHaveLength(1);
         }
       }
-      expect(formatTextReport(decideVerdict(compareManifests(was, is), []), [])).toMatch(
+      expect(formatTextReport(reportOfObjects(decideVerdict(compareManifests(was, is), [])), [])).toMatch(
         /nothing changes|can be applied|applied unchanged|not judged: review/,
       );
     }),

@@ -239,7 +239,7 @@ describe('check --base', () => {
       repo.commit();
       expect(repo.check('.', '--strict')).toMatchObject({
         exitCode: 0,
-        out: expect.stringMatching(/nothing changes\n$/),
+        out: expect.stringMatching(/^nothing changes\n/),
       });
       repo.write(file, 'a: 2\n');
       expect(repo.check()).toMatchObject({ exitCode: 0, out: expect.stringContaining('1 change was not judged') });

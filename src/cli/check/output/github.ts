@@ -2,7 +2,6 @@ import { FindingGroup, groupFindings } from './finding-groups';
 import {
   formatClass,
   describeConclusion,
-  describeNoFindings,
   formatClassCounts,
   formatDifference,
   acceptanceSuffix,
@@ -30,10 +29,7 @@ export function formatGithubReport(
   )
     .flat()
     .filter(([finding]) => finding.class !== ChangeClass.IN_PLACE || failsIfStrict(finding) || failsCheck(finding));
-  const result =
-    verdict.findings.length === 0
-      ? describeNoFindings(verdict)
-      : `${formatClassCounts(verdict.findings)}\n${describeConclusion(verdict)}`;
+  const result = [describeConclusion(verdict), formatClassCounts(verdict.findings)].filter(Boolean).join('\n');
   return `${formatGithubAnnotations(groups.map((group) => githubAnnotation(group, strict)))}${formatAccessText(verdict.access)}${result}\n`;
 }
 

@@ -1,3 +1,4 @@
+import { ChangedConstruct } from './change-list';
 import { Note } from '../../../core/manifests/read/manifests';
 import { accessJson } from '../../access/change-report';
 import { printableJson } from '../../command/printable';
@@ -7,7 +8,14 @@ import { CheckVerdict } from '../verdict';
 const FORMAT_VERSION = 1;
 
 /** Formats the verdict as JSON for programs. docs/commands/check.md describes the format. */
-export function formatJsonReport(verdict: CheckVerdict, previous: string, next: string, notes: Note[]): string {
+export function formatJsonReport(
+  verdict: CheckVerdict,
+  previous: string,
+  next: string,
+  notes: Note[],
+  constructs: readonly ChangedConstruct[],
+): string {
+  const positions = new Map(verdict.findings.map((finding, i) => [finding, i]));
   return printableJson({
     format: FORMAT_VERSION,
     previous,
@@ -31,6 +39,14 @@ export function formatJsonReport(verdict: CheckVerdict, previous: string, next: 
       ...finding.place,
       environments: finding.environments,
     })),
+    changes: constructs.flatMap(({ heading, changes }) =>
+      changes.map(({ status, edit, findings }) => ({
+        construct: heading,
+        change: edit,
+        status,
+        findings: [...new Set(findings.map((finding) => positions.get(finding)))],
+      })),
+    ),
     access: accessJson(verdict.access),
     notes,
     warnings: verdict.warnings,

@@ -1,13 +1,8 @@
+import { ChangedConstruct } from './change-list';
 import { joinEqualFindings } from './equal-findings';
 import { FindingGroup, groupFindings, formatFindingLocation } from './finding-groups';
-import {
-  formatClass,
-  describeConclusion,
-  formatClassCounts,
-  formatDifference,
-  acceptanceSuffix,
-  restartSuffix,
-} from './summary';
+import { Report } from './report';
+import { formatClass, formatClassCounts, formatDifference, acceptanceSuffix, restartSuffix } from './summary';
 import { describeUnlistedChanges } from './unlisted';
 import { formatCount } from '../../../core/guarantees/words';
 import { formatObjectName } from '../../../core/manifests/kube-object';
@@ -18,38 +13,42 @@ import { hasAccessChanges } from '../../access/changes';
 import { markdownCode, escapeMarkdown } from '../../command/markdown';
 import { Cell, markdownTable } from '../../command/table';
 import { isSkippedFile } from '../input/skipped-files';
-import { ReportedFinding, CheckVerdict, failsCheck, failsIfStrict } from '../verdict';
+import { ReportedFinding, failsCheck, failsIfStrict, worstFirst } from '../verdict';
 
 /** GitHub accepts at most 65,536 characters in a comment. */
 const MAX_ROWS = 30;
 const MAX_FIELDS = 3;
+const MAX_NOTICES = 10;
 const MAX_CLUSTERS = 25;
 
 /**
- * Formats the verdict as a comment on a pull request. It shows the changes that must not be applied, and those that
- * touch data and were not judged. The others are folded, and `unlisted` findings are only counted. The text is empty if
- * nothing changes.
+ * Formats a report as a comment on a pull request. It shows the changes of the program, the objects that must not be
+ * applied, and those that touch data and were not judged. The other objects are folded. The text is empty if nothing
+ * changes.
  */
 export function formatMarkdownReport(
-  verdict: CheckVerdict,
+  { verdict, conclusion, constructs, listed, unlisted, closing }: Report,
   folder: string,
   notes: Note[],
-  unlisted: ReadonlySet<ReportedFinding> = new Set(),
 ): string {
   const { findings, warnings } = verdict;
   if (findings.length === 0 && !hasAccessChanges(verdict.access)) return '';
-  const groups = groupFindings(findings.filter((finding) => !unlisted.has(finding))).flat();
-  const unfolded = groups.filter(needsReview);
-  const others = groups.filter((group) => !needsReview(group));
+  const groups = groupFindings(listed).flat();
+  // in a program, each of these objects is a change that the user has made
+  const isUnfolded = (group: FindingGroup) => closing !== undefined || needsReview(group);
+  const unfolded = groups.filter(isUnfolded);
+  const others = groups.filter((group) => !isUnfolded(group));
   return (
     [
-      `### ${markdownCode(folder)}: ${describeConclusion(verdict)}`,
+      `### ${markdownCode(folder)}: ${conclusion}`,
+      ...(constructs.length > 0 ? [changesTable(constructs)] : []),
       ...(unfolded.length > 0 ? [findingsTable(unfolded)] : []),
       ...formatAccessMarkdown(verdict.access),
       ...(others.length > 0
         ? [`<details><summary>${formatClassCounts(others.flat())}</summary>`, findingsTable(others), '</details>']
         : []),
-      ...(unlisted.size > 0 ? [`${describeUnlistedChanges([...unlisted])}; ${markdownCode('--all')} lists them.`] : []),
+      ...(unlisted.length > 0 ? [`${describeUnlistedChanges(unlisted)}; ${markdownCode('--all')} lists them.`] : []),
+      ...(closing === undefined ? [] : [escapeMarkdown(closing)]),
       ...warnings.map(escapeMarkdown),
       ...(notes.length > 0
         ? [
@@ -58,6 +57,30 @@ export function formatMarkdownReport(
         : []),
     ].join('\n\n') + '\n'
   );
+}
+
+function changesTable(constructs: readonly ChangedConstruct[]): string {
+  const changes = constructs.flatMap(({ heading, changes: some }) => some.map((change) => ({ heading, ...change })));
+  const sorted = worstFirst(changes, ({ status }) => status);
+  const rows = sorted
+    .slice(0, MAX_ROWS)
+    .map(({ heading, status, edit, effect, notices }): Cell[] => [
+      status === 'ok' ? status : `**${status}**`,
+      markdownCode(heading),
+      markdownCode(edit),
+      [
+        ...(effect === '' ? [] : [escapeMarkdown(effect)]),
+        ...notices
+          .slice(0, MAX_NOTICES)
+          .flatMap(({ problem, fix }) => [
+            escapeMarkdown(problem),
+            ...(fix ? [`**fix:** ${escapeMarkdown(fix)}`] : []),
+          ]),
+        ...(notices.length > MAX_NOTICES ? [`and ${notices.length - MAX_NOTICES} more`] : []),
+      ].join('<br>'),
+    ]);
+  if (sorted.length > MAX_ROWS) rows.push([undefined, undefined, `and ${sorted.length - MAX_ROWS} more`, undefined]);
+  return markdownTable(['verdict', 'construct', 'change', 'effect'], rows).join('\n');
 }
 
 function needsReview([finding]: FindingGroup): boolean {

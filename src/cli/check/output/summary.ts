@@ -6,7 +6,7 @@ import { PRESENT } from '../diff/change';
 import { ChangeClass, classSeverity, isFailingClass } from '../risk/change-class';
 import { ROLLED_CONFIGURATION } from '../rules/rolled-configuration';
 import { DECLARED_API_VERSION } from '../systems/systems';
-import { ReportedFinding, CheckVerdict } from '../verdict';
+import { ReportedFinding, CheckVerdict, Status } from '../verdict';
 import { Restart } from '../workloads/restart';
 
 const NOT_JUDGED = 'not judged';
@@ -80,7 +80,7 @@ export function formatClassCounts(findings: ReportedFinding[]): string {
 }
 
 /** Omits the restart of a construct, such as a stream processor, if one of its workloads has a restart too. */
-function withoutRepeatedRestarts(findings: ReportedFinding[]): ReportedFinding[] {
+export function withoutRepeatedRestarts(findings: readonly ReportedFinding[]): ReportedFinding[] {
   const restarted = new Set(
     findings.filter(({ restart }) => restart).map(({ object, instance }) => `${object.namespace}/${instance}`),
   );
@@ -95,8 +95,9 @@ function countObjects(findings: readonly ReportedFinding[]): number {
 }
 
 /** Returns the sentence that says whether the changes can be applied, as far as that is known. */
-export function describeConclusion({ findings, worst, notJudgedCount, exitCode }: CheckVerdict): string {
-  // the line above this one counts objects
+export function describeConclusion({ findings, worst, notJudgedCount, exitCode, access }: CheckVerdict): string {
+  if (findings.length === 0) return hasAccessChanges(access) ? 'can be applied: only rights change' : 'nothing changes';
+  // the summary of classes counts objects
   const objectCount = countObjects(findings.filter(({ judged, allowed }) => !judged && !allowed));
   const changes =
     formatCount(notJudgedCount, 'change') +
@@ -123,7 +124,20 @@ export function describeConclusion({ findings, worst, notJudgedCount, exitCode }
   return `must not be applied unchanged: ${notJudgedCount > 0 ? `${changes} not judged` : doubts[0]}`;
 }
 
-/** Returns the conclusion if there are no findings. A changed right may change no object but its record. */
-export function describeNoFindings({ access }: CheckVerdict): string {
-  return hasAccessChanges(access) ? 'nothing else changes' : 'nothing changes';
+/** Returns the conclusion for a program, which counts the user's changes. */
+export function describeConclusionOfChanges(
+  { exitCode }: CheckVerdict,
+  listed: readonly { readonly status: Status; readonly editCount: number }[],
+): string {
+  const statuses = listed.map(({ status }) => status);
+  const total = listed.reduce((sum, { editCount }) => sum + editCount, 0);
+  const changes = formatCount(total, 'change');
+  const describe = (status: Status, need: string) => {
+    const count = statuses.filter((one) => one === status).length;
+    return `${count === total ? '' : `${count} of `}${changes} ${count === 1 ? 'needs' : 'need'} ${need}`;
+  };
+  if (exitCode !== 0) return `must not be applied unchanged: ${describe('STOP', 'a fix')}`;
+  return statuses.includes('review')
+    ? `nothing fails, but ${describe('review', 'a review')}`
+    : `can be applied: ${changes}`;
 }

@@ -1,53 +1,49 @@
+import { ChangedConstruct } from './change-list';
 import { joinEqualFindings, SharedFindings } from './equal-findings';
 import { FindingGroup, groupFindings, formatFindingLocation } from './finding-groups';
-import {
-  formatClass,
-  describeConclusion,
-  describeNoFindings,
-  formatClassCounts,
-  acceptanceSuffix,
-  restartSuffix,
-} from './summary';
+import { Report } from './report';
+import { formatClass, formatClassCounts, acceptanceSuffix, restartSuffix } from './summary';
 import { describeUnlistedChanges } from './unlisted';
 import { describeValueChange } from './value-text';
 import { formatCount } from '../../../core/guarantees/words';
 import { formatObjectName } from '../../../core/manifests/kube-object';
 import { Note } from '../../../core/manifests/read/manifests';
 import { formatShortList } from '../../../support/model/words';
-import { formatAccessText } from '../../access/change-report';
-import { hasAccessChanges } from '../../access/changes';
+import { formatAccessLine, formatAccessText } from '../../access/change-report';
 import { joinBlocks } from '../../command/lines';
 import { PRESENT } from '../diff/change';
 import { groupByKeys } from '../diff/memoize';
 import { isSkippedFile, NO_MANIFESTS_REMEDY } from '../input/skipped-files';
-import { ReportedFinding, CheckVerdict } from '../verdict';
+import { ReportedFinding } from '../verdict';
 
 /** Further fields and notes are counted but not listed. */
 const MAX_FIELDS = 5;
 const MAX_NOTES = 10;
 
+/** The effects of a construct's changes begin in one column, unless an edit is longer. */
+const MAX_EDIT_WIDTH = 44;
+const STATUS_WIDTH = 'review'.length;
+
 /**
- * Formats the verdict as text, grouped by object. The worst object comes first, and objects with equal findings share
- * them. `unlisted` findings are only counted.
+ * Formats a report as text: the verdict, the changes of the program, and the other objects. The worst comes first, and
+ * objects with equal findings share them.
  */
 export function formatTextReport(
-  verdict: CheckVerdict,
+  { verdict, conclusion, constructs, listed, unlisted, closing }: Report,
   notes: Note[],
   skipped: readonly string[] = [],
-  unlisted: ReadonlySet<ReportedFinding> = new Set(),
 ): string {
-  const listed = verdict.findings.filter((finding) => !unlisted.has(finding));
   const [files, others] = [true, false].map((wanted) =>
     listed.filter(({ remedy }) => (remedy === NO_MANIFESTS_REMEDY) === wanted),
   );
   const blocks = [
     ...groupByKeys(joinEqualFindings(groupFindings(others)), ({ groups }) => [groups.map(formatGroup).join('')]),
   ].map(([body, objects]) => objects.map(objectHeading).join('') + body);
-  return [
+  const details = [
+    ...(constructs.length > 0 ? [constructs.map(formatConstruct).join('')] : []),
     ...blocks,
-    ...(hasAccessChanges(verdict.access) ? [formatAccessText(verdict.access)] : []),
     ...(files.length > 0 ? [formatSkippedFiles(files)] : []),
-    ...(unlisted.size > 0 ? [formatLines(`${describeUnlistedChanges([...unlisted])}; --all lists them`)] : []),
+    ...(unlisted.length > 0 ? [formatLines(`${describeUnlistedChanges(unlisted)}; --all lists them`)] : []),
     ...(skipped.length > 0
       ? [
           formatLines(
@@ -57,10 +53,36 @@ export function formatTextReport(
       : []),
     ...(notes.length > 0 ? [formatNotes(notes)] : []),
     ...verdict.warnings.map((line) => formatLines(line)),
-    verdict.findings.length === 0
-      ? `${describeNoFindings(verdict)}\n`
-      : `${formatClassCounts(verdict.findings)}\n${describeConclusion(verdict)}\n`,
-  ].join(verdict.findings.length > 0 || hasAccessChanges(verdict.access) ? '\n' : '');
+  ];
+  if (verdict.findings.length === 0) {
+    return [formatLines(conclusion), formatAccessText(verdict.access), ...details].join('');
+  }
+  const access =
+    (constructs.length > 0 ? formatAccessLine(verdict.access) : undefined) ?? formatAccessText(verdict.access);
+  const summary = `${access}${formatLines(closing ?? formatClassCounts(verdict.findings))}`;
+  return [formatLines(conclusion), ...details, summary].join('\n');
+}
+
+function formatConstruct({ heading, changes }: ChangedConstruct): string {
+  const width = changes.reduce(
+    (most, { edit }) => (edit.length > MAX_EDIT_WIDTH ? most : Math.max(most, edit.length)),
+    0,
+  );
+  const indent = ' '.repeat(STATUS_WIDTH + 6);
+  const lines = changes.flatMap(({ status, edit, effect, notices }) => {
+    const [first, ...others] = [
+      ...(effect === '' ? [] : [effect]),
+      ...notices.flatMap(({ problem, fix }, i) => {
+        const parts = fix === undefined ? [problem] : [problem, `fix: ${fix}`];
+        return i === 0 ? parts : `also ${parts.join('; ')}`;
+      }),
+    ];
+    return [
+      `  ${status.padEnd(STATUS_WIDTH)}  ${edit.padEnd(width)}  ${first}`,
+      ...others.map((line) => indent + line),
+    ];
+  });
+  return joinBlocks([[heading, ...lines]]);
 }
 
 function formatLines(...lines: string[]): string {

@@ -11,6 +11,9 @@ import { isLibraryObject } from '../systems/library-objects';
 import { isPodImageChange, rollsOutAutomatically, resumesRollout } from '../workloads/rollout';
 import { ordinalsOf, templatePath } from '../workloads/workload';
 
+export const UNREADY_POD_RISK =
+  'Apply only while all are Ready: Kubernetes before 1.37 restarts the others although one is down; guards.rollout prevents that, as do operators such as Strimzi';
+
 export const POD_TEMPLATE: ChangeRule = {
   id: 'change/pod-template',
   class: ChangeClass.ROLLING_RESTART,
@@ -63,7 +66,7 @@ function describeRestart(kind: string, after: KubeObject, diff: ManifestDiff): s
 function describeUnreadyPodRisk(statefulSet: KubeObject, { next }: ManifestDiff): string {
   return isRolloutGuarded(statefulSet, next)
     ? '; while one of them is down, the API server refuses to restart the others'
-    : '. Apply only while all are Ready: Kubernetes before 1.37 restarts the others although one is down; guards.rollout prevents that, as do operators such as Strimzi';
+    : `. ${UNREADY_POD_RISK}`;
 }
 
 function isRolloutGuarded(statefulSet: KubeObject, objects: readonly KubeObject[]): boolean {

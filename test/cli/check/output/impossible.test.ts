@@ -3,6 +3,7 @@ import { compareManifests } from '../../../../src/cli/check/compare';
 import { formatGithubReport } from '../../../../src/cli/check/output/github';
 import { formatJsonReport } from '../../../../src/cli/check/output/json';
 import { formatMarkdownReport } from '../../../../src/cli/check/output/markdown';
+import { reportOfObjects } from '../../../../src/cli/check/output/report';
 import { formatTextReport } from '../../../../src/cli/check/output/text';
 import { ChangeClass } from '../../../../src/cli/check/risk/change-class';
 import { decideVerdict } from '../../../../src/cli/check/verdict';
@@ -14,13 +15,13 @@ const topic = (spec: object) => ofEvents('KafkaTopic', 'orders', { partitions: 1
 const verdictOf = (before: any[], after: any[], allowed: string[] = []) =>
   decideVerdict(compareManifests(before, after), allowed);
 const textOf = (before: any[], after: any[], allowed?: string[]) =>
-  formatTextReport(verdictOf(before, after, allowed), []);
+  formatTextReport(reportOfObjects(verdictOf(before, after, allowed)), []);
 
 test('fewer partitions are impossible in each output for people, and JSON keeps the class', () => {
   const verdict = verdictOf([topic({})], [topic({ partitions: 6 })]);
   const outputs = [
-    formatTextReport(verdict, []),
-    formatMarkdownReport(verdict, 'dist', []),
+    formatTextReport(reportOfObjects(verdict), []),
+    formatMarkdownReport(reportOfObjects(verdict), 'dist', []),
     formatGithubReport(verdict, false, new Set()),
   ];
   for (const output of outputs) {
@@ -28,7 +29,7 @@ test('fewer partitions are impossible in each output for people, and JSON keeps 
     expect(output).toContain('must not be applied unchanged: impossible');
     expect(output).not.toContain('two steps');
   }
-  expect(JSON.parse(formatJsonReport(verdict, 'old', 'new', []))).toMatchObject({
+  expect(JSON.parse(formatJsonReport(verdict, 'old', 'new', [], []))).toMatchObject({
     exitCode: 1,
     worst: 'needs two steps',
     findings: [{ class: 'needs two steps' }],
@@ -38,7 +39,9 @@ test('fewer partitions are impossible in each output for people, and JSON keeps 
 test('the summary counts impossible changes apart, and concludes from those that are not let through', () => {
   const before = [topic({}), statefulSet()];
   const after = [topic({ partitions: 6 }), statefulSet({ spec: { replicas: 2 } })];
-  expect(textOf(before, after)).toContain('1 impossible, 1 needs two steps\nmust not be applied unchanged: impossible');
+  expect(textOf(before, after)).toMatch(
+    /^must not be applied unchanged: impossible\n[^]*\n1 impossible, 1 needs two steps\n$/,
+  );
   expect(textOf(before, after, ['change/ignored'])).toContain('must not be applied unchanged: needs two steps');
   expect(textOf(before, [after[0]])).toContain('must not be applied unchanged: destroys data');
 });

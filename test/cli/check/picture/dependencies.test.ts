@@ -20,6 +20,7 @@ import {
   withClaim,
 } from './shop';
 import { compareManifests } from '../../../../src/cli/check/compare';
+import { reportOfObjects } from '../../../../src/cli/check/output/report';
 import { formatTextReport } from '../../../../src/cli/check/output/text';
 import { isUnlisted } from '../../../../src/cli/check/output/unlisted';
 import { decideVerdict } from '../../../../src/cli/check/verdict';
@@ -342,5 +343,7 @@ test.each([
 
 test('a finding of a worse class shows the downtime that the summary counts', () => {
   const verdict = decideVerdict(compareManifests([db()], [db({}, 'postgres:17.5-alpine')]), []);
-  expect(formatTextReport(verdict, [])).toMatch(/\(change\/image-family\), also downtime\n[^]*, 1 downtime\n/);
+  expect(formatTextReport(reportOfObjects(verdict), [])).toMatch(
+    /\(change\/image-family\), also downtime\n[^]*, 1 downtime\n/,
+  );
 });

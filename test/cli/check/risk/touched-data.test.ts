@@ -87,7 +87,7 @@ describe('the output', () => {
 
   test('names the database first, and counts the unknown objects', () => {
     const { out } = folders.compare(mixed(1), mixed(2));
-    expect(out).toMatch(/^DBInstance shop\/orders/);
+    expect(out).toMatch(/^.*\n\nDBInstance shop\/orders/);
     expect(out).toContain('not judged: 3 other objects or files without a sign of data changed; --all lists them\n');
     for (const format of [[], ['--markdown'], ['--github']]) {
       expect(folders.check(...format).out).not.toContain('Widget');

@@ -1,4 +1,5 @@
 import { compareManifests } from '../../../../src/cli/check/compare';
+import { reportOfObjects } from '../../../../src/cli/check/output/report';
 import { formatTextReport } from '../../../../src/cli/check/output/text';
 import { decideVerdict } from '../../../../src/cli/check/verdict';
 import { definition } from '../objects';
@@ -26,5 +27,5 @@ test('thousands of changed fields are judged one by one and reported in a few li
   const findings = compareManifests([before], [after]);
   const count = (rule: string) => findings.filter((finding) => finding.rule === rule).length;
   expect([count('change/resource-schema'), findings.length]).toEqual([FIELDS / 2, (3 * FIELDS) / 4]);
-  expect(formatTextReport(decideVerdict(findings, []), []).split('\n').length).toBeLessThan(40);
+  expect(formatTextReport(reportOfObjects(decideVerdict(findings, [])), []).split('\n').length).toBeLessThan(40);
 });

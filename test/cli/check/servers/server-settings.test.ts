@@ -1,5 +1,6 @@
 import { OPERATORS, RESOURCES, SYSTEMS } from '../../../../src/catalogue/systems';
 import { compareManifests } from '../../../../src/cli/check/compare';
+import { reportOfObjects } from '../../../../src/cli/check/output/report';
 import { formatTextReport } from '../../../../src/cli/check/output/text';
 import { decideVerdict } from '../../../../src/cli/check/verdict';
 import { KubeObject } from '../../../../src/core/manifests/kube-object';
@@ -248,7 +249,7 @@ test.each([
     pod: { volumes: [{ name: 'config', secret: { secretName: 'db' } }] },
   });
   const [before, after] = ['hunter2', 'swordfish'].map((word) => [server, secret({ [key]: write(word) })]);
-  const report = formatTextReport(decideVerdict(compareManifests(before, after), []), []);
+  const report = formatTextReport(reportOfObjects(decideVerdict(compareManifests(before, after), [])), []);
   expect(report).toMatch(/-> (REDIS_PASSWORD|requirepass): /);
   expect(report).not.toMatch(/hunter2|swordfish/);
 });

@@ -11,11 +11,11 @@ const LABELLED = { pods: { labels: { team: 'shop' } } };
 const SLOW_LOG = { config: { 'slowlog-max-len': '256' } };
 
 function summary(before: object[], after: object[], ...words: string[]): string[] {
-  return folders
+  const lines = folders
     .compare(before, after, ...words)
     .out.trimEnd()
-    .split('\n')
-    .slice(-2);
+    .split('\n');
+  return [lines.at(-1)!, lines[0]];
 }
 
 function restarts(before: object[], after: object[]): string[] {
