@@ -1,3 +1,4 @@
+import { withPropsOfConstruct } from './construct-advice';
 import { judgeEvent, judgeIncident, judgePresent } from './judge/events';
 import { toPlacement, toPositions } from './judge/placement';
 import { readSchedulingRules } from './judge/scheduling-rules';
@@ -113,7 +114,8 @@ function judgeSystem(
   const notReady = [...state.unavailable.keys()].map((pod) => pod.name);
   const isPlaced = members && (state.runningPlacement || members.every(({ node }) => node !== undefined));
   const events = judgeEvents(state, conditions, objects);
-  const withAdvice = <J extends Judgement>(judgement: J) => fitToVersion(withSteps(judgement, system, events), system);
+  const withAdvice = <J extends Judgement>(judgement: J) =>
+    withPropsOfConstruct(fitToVersion(withSteps(judgement, system, events), system), system);
   return {
     ...description,
     placement: toPlacement(mostCrowdedPositions(healthy), healthy.rules.zones),

@@ -48,6 +48,8 @@ export interface SystemSteps {
   readonly procedures?: readonly Procedure[];
   /** The procedures for work that an operator does by itself. */
   readonly withoutOperator?: readonly Procedure[];
+  /** The props with which the system's construct carries out a clause, besides `replicas` and `guarantees`. */
+  readonly props?: readonly { readonly clause: RegExp; readonly code: string }[];
   /** Returns the steps that copy the data to a second system, if they are better than a copy with `copyTool`. */
   findCopySteps?(system: System): readonly string[] | undefined;
 }

@@ -1,7 +1,7 @@
 import { createHash } from 'crypto';
 import { join } from 'path';
 import { elementId, systemSection } from './system';
-import { verdictBadge, verdictLegend } from './verdicts';
+import { BACKUPS_NOTE, verdictBadge, verdictLegend } from './verdicts';
 import { formatCount } from '../../../core/guarantees/words';
 import { scriptReader } from '../../../core/script/script-folder';
 import { formatExternalSystem } from '../../command/external';
@@ -97,12 +97,13 @@ function overviewTable(systems: readonly SystemReport[]): Html {
       <thead><tr><th scope="col">system</th>${EVENTS.map(heading)}</tr></thead>
       <tbody>${systems.map(overviewRow)}</tbody>
     </table>
+    ${BACKUPS_NOTE}
   </section>`;
 }
 
 function overviewRow({ name, namespace, environment, summary, events }: SystemReport, index: number): Html {
   const cell = (event: EventName) => html`<td>
-    <a href="#${elementId(index, event)}">${verdictBadge(events[event].verdict)}</a>${events[event].accepted !== undefined && html` <small>accepted</small>`}
+    <span class="event">${EVENT_LABELS[event]}</span><a href="#${elementId(index, event)}">${verdictBadge(events[event].verdict)}</a>${events[event].accepted !== undefined && html` <small>accepted</small>`}
   </td>`;
   return html`<tr>
     <th scope="row"><a href="#${elementId(index)}">${name}</a> <small>${[environment, namespace, summary].filter(Boolean).join(' · ')}</small></th>

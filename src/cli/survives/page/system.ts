@@ -1,6 +1,6 @@
 import { groupList, placementPicture } from './picture';
 import { ScenarioResult, Scenarios } from './scenarios';
-import { verdictBadge, judgementDetails, reasonParagraph } from './verdicts';
+import { BACKUPS_NOTE, verdictBadge, judgementDetails, reasonParagraph } from './verdicts';
 import { Html, html, jsonElement } from '../../command/html';
 import { EVENT_LABELS, EventName, EVENTS, SITE_LOSS_LABEL, SystemReport } from '../../model/report';
 
@@ -26,7 +26,7 @@ export function systemSection(system: SystemReport, index: number, hasOverview: 
     </header>
     <div class="columns">
       ${system.placement.zones.length > 0 && whatIfPanel(system, elementId(index, EVENTS[0]), scenarios)}
-      <div class="findings"><h3>Worst case of each event</h3>${findings}${siteLossBlock(system)}</div>
+      <div class="findings"><h3>Worst case of each event</h3>${findings}${siteLossBlock(system)}${BACKUPS_NOTE}</div>
     </div>
     ${risksBlock(system)}
     ${sourcesBlock(system)}
@@ -74,6 +74,7 @@ function findingBlock(system: SystemReport, event: EventName, id: string, scenar
     finding.worst && scenarios.add(finding.worst.incident, scenarios.addPlacement(finding.worst.placement));
   const showButton = html`<button type="button" data-scenario="${scenario}" aria-pressed="false" aria-label="Show ${EVENT_LABELS[event]}">Show</button>`;
   return html`<div class="finding" id="${id}" tabindex="-1">
+    <p class="of-system">${system.name}</p>
     <div class="bar"><h4>${EVENT_LABELS[event]}</h4> ${verdictBadge(finding.verdict)} ${scenario !== undefined && showButton}</div>
     ${reasonParagraph(finding)}
     ${finding.accepted !== undefined && html`<p class="accepted"><b>Accepted:</b> ${finding.accepted}</p>`}

@@ -24,6 +24,8 @@ const MEANINGS: Readonly<Record<Verdict, string>> = {
   'loses-data': 'Acknowledged writes are lost.',
 };
 
+export const BACKUPS_NOTE = html`<p class="hint">Backups are not judged: one may restore lost data, and a system that serves may have none.</p>`;
+
 export function verdictBadge(verdict: Verdict): Html {
   const shape = html`<svg viewBox="0 0 16 16" aria-hidden="true"><path d="${SHAPES[verdict]}"/></svg>`;
   return html`<span class="badge ${verdict}">${shape}${VERDICT_LABELS[verdict]}</span>`;

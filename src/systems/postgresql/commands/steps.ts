@@ -6,8 +6,11 @@
 
 import { SystemSteps } from '../../../support/model/procedure';
 
+const ADD_FAILOVER = /^run three instances with automatic failover/;
+
 export const POSTGRESQL_STEPS: SystemSteps = {
   copyTool: 'pg_dumpall',
+  props: [{ clause: ADD_FAILOVER, code: 'operator: CloudNativePg.existing({ version })' }],
 
   procedures: [
     {
@@ -20,7 +23,7 @@ export const POSTGRESQL_STEPS: SystemSteps = {
 
   withoutOperator: [
     {
-      clause: /^run three instances with automatic failover/,
+      clause: ADD_FAILOVER,
       replacesBecause: 'more pods of this one have no failover: that needs an operator or Patroni',
     },
     {

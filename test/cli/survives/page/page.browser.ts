@@ -8,7 +8,9 @@ import { AxeResults, source as axeSource } from 'axe-core';
 import { Browser, BrowserContextOptions, Locator, Page } from 'playwright-core';
 import { statefulSet } from './manifests';
 import { startChromium } from '../../../../build/chromium';
+import { Failure } from '../../../../src';
 import { RISKS_ANNOTATION } from '../../../../src/render/builtin/annotations/accepted-risks';
+import { declareShop } from '../../check/program/shop';
 import { kafka, postgres } from '../../cost/command';
 
 const COMMAND = join(__dirname, '../../../../bin/cdk8s-data');
@@ -282,6 +284,41 @@ test('with fifty systems, a verdict of the overview leads to its finding', async
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
   expect(await status(system(page, 'locks55'))).toMatch(/^zone-1 lost stops until repaired/);
+});
+
+const isInWindow = async (element: Locator) => {
+  const [box, { width, height }] = [await element.boundingBox(), element.page().viewportSize()!];
+  return box !== null && box.x >= 0 && box.y >= 0 && box.x + box.width <= width && box.y + box.height <= height;
+};
+
+test.each([360, 1280])("in a window of %d pixels, a verdict's link shows it with its system's name", async (width) => {
+  const page = await open(MIXED, { viewport: { width, height: 640 } });
+  await page.getByRole('row', { name: 'guarded' }).getByRole('link').last().click();
+  const finding = page.locator(':target');
+  expect(await isInWindow(finding.getByText('guarded', { exact: true }))).toBe(true);
+  expect(await isInWindow(finding.locator('.badge'))).toBe(true);
+});
+
+test('on a phone, the overview shows all five events of a system by their names', async () => {
+  const page = await open(MIXED, { viewport: { width: 360, height: 800 } });
+  const cells = await page.getByRole('row', { name: 'crowded' }).getByRole('cell').all();
+  expect(await Promise.all(cells.map(isInWindow))).toEqual([true, true, true, true, true]);
+  expect(await cells[1].innerText()).toMatch(/^zone lost\s+stops until repaired/);
+});
+
+test('the overview and the findings of a system say that backups are not judged', async () => {
+  const page = await open(MIXED);
+  for (const part of [page.locator('#overview'), system(page, 'single')]) {
+    expect(await part.innerText()).toContain('Backups are not judged');
+  }
+});
+
+test('the change for a construct names its props', async () => {
+  const app = declareShop({ kafka: { guarantees: { survives: Failure.NODE } } });
+  const page = await open(app.synthYaml());
+  expect(await page.locator('.finding .change').first().innerText()).toContain(
+    'write guarantees: { survives: Failure.ZONE }',
+  );
 });
 
 test('with sixty members, the result stays in the window', async () => {
