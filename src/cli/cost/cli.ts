@@ -1,6 +1,7 @@
-import { Arguments, parseArguments } from './arguments';
+import { existsSync } from 'fs';
 import { areComparable, CostChange, costChanges } from './changes';
 import { costReports, reportFromEstimates } from './estimate';
+import { CostOptions, resolveCostOptions } from './options';
 import { formatCostJson } from './output/json';
 import {
   assumptionsSection,
@@ -13,11 +14,16 @@ import {
 import { changeTables, costTables } from './output/tables';
 import { formatCostMarkdown, formatCostText } from './output/text';
 import { relativeToInput, readRepositoryUsage } from './read/usage';
+import { COST_OPTIONS } from './shared-options';
 import { throwUsageError } from '../../core/manifests/read/usage-error';
 import { checkHasManifests } from '../check/input/empty-side';
 import { readSides } from '../check/input/read-sides';
+import { OutputFormat, resolveOutputFormat, parseCommandLine, refuse } from '../command/arguments';
+import { resolveToday } from '../command/date';
+import { EXCLUDE_OPTION, resolveInputs } from '../command/inputs';
 import { CommandResult } from '../command/result';
 import { formatInputNames, readInputs } from '../model/input';
+import { CHART_OPTIONS, ChartOptions, resolveChartOptions } from '../repository/chart-options';
 
 /** Runs the command `cost` with its arguments. */
 export function run(args: string[]): CommandResult {
@@ -102,4 +108,47 @@ function missingRatesSection(changes: readonly CostChange[]): Section[] {
     )
     .map((change) => `${change.estimate.name}: a part without a rate changes, so the difference is not known`);
   return lines.length > 0 ? [{ title: 'Not compared', lines }] : [];
+}
+
+interface Arguments extends CostOptions {
+  readonly inputs: readonly string[];
+  /** A folder, or a commit of git. */
+  readonly previous?: string;
+  readonly isCommit: boolean;
+  readonly charts?: ChartOptions;
+  readonly exclude?: readonly string[];
+  readonly format: OutputFormat;
+}
+
+const OPTIONS = {
+  ...COST_OPTIONS,
+  ...CHART_OPTIONS,
+  ...EXCLUDE_OPTION,
+  previous: { value: 'folder' },
+  base: { value: 'commit' },
+  today: { value: 'date' },
+  json: {},
+  markdown: {},
+};
+
+function parseArguments(args: string[]): Arguments {
+  const { options, positionals } = parseCommandLine('cost', OPTIONS, args);
+  const stray = positionals.find((word) => word.includes('=') && !existsSync(word));
+  if (stray !== undefined) {
+    refuse(stray, 'an option before each fact', `write --writes ${stray}, or join the facts with commas`);
+  }
+  const [previous, isCommit] = [(options.previous ?? options.base)?.[0], options.base !== undefined];
+  if (options.previous && isCommit) refuse('--previous and --base', 'one of them', 'remove the other');
+  if (previous !== undefined && positionals.length > 1) {
+    refuse(`${positionals.length} folders with new manifests: ${positionals.join(', ')}`, 'one', 'remove the others');
+  }
+  return {
+    ...resolveCostOptions(options, resolveToday(options.today?.[0])),
+    inputs: resolveInputs(positionals, { previous, isCommit }),
+    previous,
+    isCommit,
+    charts: resolveChartOptions(options),
+    exclude: options.exclude,
+    format: resolveOutputFormat(options),
+  };
 }

@@ -7,7 +7,6 @@ import { ObjectGroup } from './groups';
 import { killedContainerProblems } from './memory';
 import { missingObjectProblems } from './missing';
 import { Forecast, Loss } from './outlook';
-import { pendingRestartFindings } from './pending-restart';
 import { diagnosePod, claimsOfPod, objectProblem } from './pods';
 import {
   DrainVerdict,
@@ -24,9 +23,11 @@ import { findRepeatSearchStep, scheduledBackups, scheduleFindings, setupFindings
 import { isOurs, ClusterView } from './view';
 import { isRollingOut, desiredReplicas, workloadProblems } from './workloads';
 import { formatCount } from '../../core/guarantees/words';
-import { annotationOf, KubeObject, objectNameOf } from '../../core/manifests/kube-object';
+import { annotationOf, groupKindOf, KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
+import { at } from '../../core/manifests/value';
 import { Failure } from '../../core/plan';
 import { RISKS_ANNOTATION } from '../../render/builtin/annotations/accepted-risks';
+import { HOLD_ANNOTATION } from '../../render/builtin/annotations/change-hints';
 import { LiveDefinition, RunningPod } from '../../support/model/live';
 import { readDeclaredGroups } from '../../support/model/read/declared-groups';
 import { isBeingDeleted } from '../../support/model/read/health';
@@ -34,7 +35,7 @@ import { System } from '../../support/model/system';
 import { PODS } from '../cluster/lists';
 import { findReasonNotToJudge, Surroundings } from '../model/judge/setup';
 import { readDeclaredGuarantees } from '../model/read/declared-guarantees';
-import { hasKnownZones, runningPods } from '../model/read/running';
+import { hasKnownZones, podsOfWorkload, runningPods } from '../model/read/running';
 
 const DECLARED_LOSSES: Readonly<Record<string, readonly Loss[]>> = {
   [Failure.NODE]: ['node'],
@@ -269,4 +270,28 @@ function drainVerdicts(
     const reason = drain.isSafe ? findObstacle(drain.node) : undefined;
     return reason === undefined ? drain : { ...drain, isSafe: false, reason };
   });
+}
+
+/** Returns a remark for each workload with a pending restart. The system stays healthy, because that is intended. */
+function pendingRestartFindings(objects: readonly KubeObject[], view: ClusterView, live?: LiveDefinition): Findings {
+  const problems = objects.flatMap((object): StatusProblem[] => {
+    const subjects = live?.findPendingRestarts?.(object) ?? outdatedPodNames(object, view);
+    if (subjects.length === 0) return [];
+    const next =
+      annotationOf(object, HOLD_ANNOTATION) === undefined
+        ? undefined
+        : 'write holdRestarts: false when the cluster may restart';
+    return [{ state: 'healthy', subjects, text: 'waits for a restart', next }];
+  });
+  return problems.length === 0 ? NO_FINDINGS : { summary: ['restart pending'], problems };
+}
+
+/** Returns the pods of a StatefulSet with `OnDelete` that lack its newest template. */
+function outdatedPodNames(object: KubeObject, { inventory }: ClusterView): string[] {
+  const newest = at(object, 'status', 'updateRevision');
+  const isOnDelete = at(object, 'spec', 'updateStrategy', 'type') === 'OnDelete';
+  if (groupKindOf(object) !== 'apps/StatefulSet' || !isOnDelete || newest === undefined) return [];
+  return podsOfWorkload(object, inventory)
+    .filter((pod) => labelOf(pod, 'controller-revision-hash') !== newest)
+    .map((pod) => objectNameOf(pod).name);
 }

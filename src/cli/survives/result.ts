@@ -1,14 +1,15 @@
 import { readAcceptedFindings, withAcceptedFindings } from './accepted';
 import { Arguments } from './arguments';
 import { surveyRepository } from './environments';
-import { UnmetRequirement, unmetRequirements } from './required';
 import { formatCount } from '../../core/guarantees/words';
 import { isStandardKind } from '../../core/manifests/kinds';
 import { groupKindOf } from '../../core/manifests/kube-object';
 import { Note } from '../../core/manifests/read/manifests';
 import { isLibraryObject } from '../../render/builtin/library-objects';
+import { Verdict } from '../../support/model/verdict';
 import { readInputs, refuseTemplates, refuseWithoutSystem } from '../model/input';
-import { NotJudged, Report } from '../model/report';
+import { isWorseVerdict } from '../model/judge/explain';
+import { EventName, NotJudged, Report, SystemReport } from '../model/report';
 import { Repository } from '../repository/model';
 import { notesOfReadFiles } from '../repository/repository';
 
@@ -116,4 +117,25 @@ export function describeConclusion({
 /** Returns the phrase for the entries that are counted but not listed. */
 export function describeUnlisted(unlisted: number): string {
   return `${formatCount(unlisted, 'other object or file', 'other objects or files')} without a sign of data`;
+}
+
+/** A finding that makes `--require` fail. */
+interface UnmetRequirement {
+  readonly system: SystemReport;
+  readonly event: EventName;
+}
+
+/** Returns the findings that are worse than required and not accepted. `unknown` and a blocked drain never pass. */
+function unmetRequirements({ systems }: Report, required: ReadonlyMap<EventName, Verdict>): UnmetRequirement[] {
+  return systems.flatMap((system) =>
+    [...required]
+      .filter(([event, worst]) => {
+        const { verdict, accepted } = system.events[event];
+        return (
+          accepted === undefined &&
+          (verdict === 'unknown' || verdict === 'drain-blocked' || isWorseVerdict(verdict, worst))
+        );
+      })
+      .map(([event]) => ({ system, event })),
+  );
 }

@@ -1,4 +1,4 @@
-import { MONGODB, replicaSetCondition } from './mongodb/model';
+import { MONGODB, replicaSetCondition } from './mongodb';
 import { GALERA_QUORUM, MYSQL } from './mysql/model';
 import { Fields, asMaps } from '../../core/manifests/value';
 import { failoverCondition } from '../../support/model/conditions/primary';

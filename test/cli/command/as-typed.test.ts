@@ -4,7 +4,7 @@ import { parseAnswer } from '../../../src/cli/decide/answers';
 import { QUESTIONS } from '../../../src/cli/decide/questions';
 import { SYSTEM_PROFILES } from '../../../src/cli/decide/systems';
 import { parseArguments } from '../../../src/cli/survives/arguments';
-import { parseArguments as parseRelease } from '../../../src/cli/vendor/arguments';
+import { parseArguments as parseRelease } from '../../../src/cli/vendor/command';
 
 const cost = (options: Parameters<typeof resolveCostOptions>[0]) => resolveCostOptions(options, '2027-01-01');
 

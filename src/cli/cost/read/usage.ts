@@ -3,8 +3,6 @@
  */
 
 import { relative } from 'path';
-import { destinationOf } from './clusters';
-import { readSystemUsage } from './systems';
 import { readWorkloadUsage } from './workloads';
 import { runsNoDataSystem } from '../../../catalogue/data-kinds';
 import { formatCount } from '../../../core/guarantees/words';
@@ -12,22 +10,25 @@ import { stringifyJson } from '../../../core/manifests/json-text';
 import { isStandardKind } from '../../../core/manifests/kinds';
 import { annotationOf, groupKindOf, KubeObject, labelOf, objectNameOf } from '../../../core/manifests/kube-object';
 import { groupByKeys } from '../../../core/manifests/lookups';
+import { permittedLabelValues } from '../../../core/manifests/node-selection';
 import { at, asMaps, scalarText } from '../../../core/manifests/value';
 import { CLOUD_ANNOTATION } from '../../../render/builtin/annotations/declared-cloud';
 import { isLibraryObject } from '../../../render/builtin/library-objects';
-import { CostItem, DeclaredCloud, PodUsage, sum, UncountedObject, Usage } from '../../../support/cost/model';
-import { claimUsage, WorkloadUsage } from '../../../support/cost/pods';
+import { CostItem, DataFacts, DeclaredCloud, PodUsage, sum, UncountedObject, Usage } from '../../../support/cost/model';
+import { claimUsage, readPodUsage, WorkloadUsage } from '../../../support/cost/pods';
 import { Inventory } from '../../../support/model/read/inventory';
+import { isZoneKey } from '../../../support/model/read/selectors';
 import { claimTemplatesOf } from '../../../support/model/read/workload';
-import { System } from '../../../support/model/system';
+import { Pool, System, totalReplicas } from '../../../support/model/system';
 import { kindAndName } from '../../../support/model/words';
 import { readExternalSystems, formatExternalSystem } from '../../command/external';
 import { findSystems } from '../../model/read/find';
 import { RELEASE_KINDS } from '../../model/read/not-judged';
 import { summarizeSystem } from '../../model/survey';
-import { asOwner } from '../../repository/delivery/owner';
-import { Environment, Repository } from '../../repository/model';
+import { asOwner, Owner, ownerOf } from '../../repository/delivery/owner';
+import { Environment, Repository, STAGE_FOLDER } from '../../repository/model';
 import { formatObstacle } from '../../repository/obstacle';
+import { originsOf } from '../../repository/source-locations';
 
 const [INSTANCE_LABEL, NAME_LABEL, COMPONENT_LABEL] = ['instance', 'name', 'component'].map(
   (name) => `app.kubernetes.io/${name}`,
@@ -275,4 +276,83 @@ function uncountedObjects(object: KubeObject): UncountedObject[] {
   return isStandardKind(kind) || (runsNoDataSystem(object) && !KINDS_WITH_PODS.test(kind))
     ? []
     : [{ name, reason: 'the pods and volumes of this kind are not known' }];
+}
+
+/** The names of folders that have a subfolder for each cluster. */
+const CLUSTERS_FOLDER = /^(clusters|envs|environments|regions|sites)$/;
+
+interface Destination {
+  /** The same for all environments that seem to go to one cluster. */
+  readonly cluster: string;
+  /** Whether owners deploy all objects. Otherwise an environment may be an alternative to another one. */
+  readonly isDeployed: boolean;
+}
+
+function destinationOf({ name, objects }: Environment): Destination {
+  const owners = [...new Set(objects.map(ownerOf))];
+  const clusters = owners.map((owner) => (owner ? clusterOfOwner(owner) : stagesIn(name)));
+  return { cluster: [...new Set(clusters)].sort().join('\n'), isDeployed: !owners.includes(undefined) };
+}
+
+/** An owner that is applied by hand names no cluster of its own, but its name and its file may show a stage. */
+function clusterOfOwner(owner: Owner): string {
+  let root = owner;
+  while (root.parent) root = root.parent;
+  const stages = stagesIn(`${originsOf(root.object)[0].file.name}/${objectNameOf(root.object).name}`);
+  return `${owner.cluster ?? ''}${stages}`;
+}
+
+/** Returns the parts of a path that name a stage, or a cluster. */
+function stagesIn(path: string): string {
+  const parts = path.split(/[\\/]/);
+  const stages = parts.flatMap((part, i) =>
+    CLUSTERS_FOLDER.test(parts[i - 1] ?? '') ? part : (STAGE_FOLDER.exec(part)?.[2] ?? []),
+  );
+  return [...new Set(stages)].map((stage) => `/${stage}`).join('');
+}
+
+/** The roles that store no data of clients, although they may have a volume. */
+const ROLES_WITHOUT_DATA = ['controller', 'master', 'config server', 'arbiter', 'proxy'];
+
+/** Returns the pods of a data system, and its facts. `claimsOf` returns the claims that a workload mounts by name. */
+function readSystemUsage(
+  system: System,
+  inventory: Inventory,
+  claimsOf: (workload: KubeObject) => PodUsage,
+): { pods: PodUsage[]; data: DataFacts } {
+  const podsOfPool = ({ source, replicas, demand, scheduling, role }: Pool): PodUsage[] => {
+    const pods = demand
+      ? [readPodUsage(replicas, demand, scheduling.spec)]
+      : [...(readWorkloadUsage(source, inventory)?.pods ?? []), claimsOf(source)];
+    return pods.map((one) => ({ ...one, role }));
+  };
+  const byPool = new Map(system.pools.map((pool) => [pool, podsOfPool(pool)]));
+  const dataPools = system.pools.filter(
+    ({ role, storage }) => !ROLES_WITHOUT_DATA.includes(role) && storage.value !== 'none',
+  );
+  const members = dataPools.length > 0 ? dataPools : system.pools;
+  const pinnedZones = members.map(({ scheduling }) => permittedLabelValues(scheduling.spec, isZoneKey));
+  return {
+    pods: [
+      ...[...byPool.values()].flat(),
+      ...(system.helpers ?? []).map(({ replicas, demand }) => readPodUsage(replicas, demand)),
+    ],
+    data: {
+      engine: system.engine,
+      members: members.flatMap((pool) => byPool.get(pool) ?? []),
+      copies: replicationFactor(system) || 1,
+      zones: pinnedZones.includes(undefined) ? undefined : new Set(pinnedZones.flat()).size,
+      hasBackups: system.hasBackups ?? false,
+    },
+  };
+}
+
+/**
+ * Returns the number of copies of each write. If clients choose it, the safest choice counts. If no part declares it,
+ * each member of a quorum has all data.
+ */
+function replicationFactor({ conditions }: System): number {
+  const chosen = conditions.map((part) => ('cases' in part ? part.cases[part.cases.length - 1].condition : part));
+  const declared = chosen.flatMap(({ copies }) => copies ?? []);
+  return declared.length > 0 ? Math.max(...declared) : totalReplicas(chosen[0]?.pools ?? []);
 }

@@ -8,7 +8,7 @@ import { join, posix } from 'path';
 import { FolderIndex, relativePosixPath, PathReference } from './folders';
 import { nonEmptyString } from './owner';
 import { HelmSource, OwnerSource, OwnerContext, UNKNOWN_SOURCE } from './source';
-import { expandVariables, substituteVariables, Variables } from './substitution';
+import { mapStrings } from './template';
 import {
   findValuesError,
   mergeHelmValues,
@@ -18,7 +18,8 @@ import {
   withHelmValue,
 } from './values';
 import { stringifyJson } from '../../../core/manifests/json-text';
-import { KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
+import { annotationOf, KubeObject, labelOf, objectNameOf } from '../../../core/manifests/kube-object';
+import { readYaml } from '../../../core/manifests/read/yaml';
 import { at, Fields, asMap, asMaps } from '../../../core/manifests/value';
 import { CHART_FILE_NAME, readChartMetadata } from '../chart-files';
 import { KUSTOMIZATION_NAMES } from '../kustomization';
@@ -228,4 +229,43 @@ function readReleaseValues(helmRelease: KubeObject, context: OwnerContext): Pars
   if (typeof inline === 'string' && inline.includes('${')) return { values, unread };
   const own = readValuesField(helmRelease, 'spec.values', inline, 'map');
   return { ...own, values: mergeHelmValues(values, own.values ?? {}), unread };
+}
+
+interface Variables {
+  /** The value is undefined for the key of a Secret, which must not reach the output. */
+  readonly values: ReadonlyMap<string, string | undefined>;
+  /** Whether all ConfigMaps and Secrets were found, so that other variables are empty. */
+  readonly areComplete: boolean;
+}
+
+const SUBSTITUTE_ANNOTATION = 'kustomize.toolkit.fluxcd.io/substitute';
+const VARIABLE = /\$\$|\$\{([A-Za-z_]\w*)(?::?[=-]((?:[^{}]|\$\{\w+\})*))?\}/g;
+/** Texts that YAML writes in quotes or as a block. */
+const QUOTED = /\n|: | #|^[\s"'[{*&!|>%@`#]|[\s:]$/;
+
+function substituteVariables(object: KubeObject, variables: Variables): KubeObject {
+  const isDisabled = [annotationOf(object, SUBSTITUTE_ANNOTATION), labelOf(object, SUBSTITUTE_ANNOTATION)].includes(
+    'disabled',
+  );
+  if (isDisabled || variables.values.size === 0) return object;
+  const result = mapStrings(object, (text) => {
+    const replaced = expandVariables(text, variables);
+    return replaced === text || QUOTED.test(text) ? replaced : parseYamlValue(replaced);
+  });
+  return { ...result, apiVersion: String(result.apiVersion), kind: String(result.kind) };
+}
+
+function expandVariables(text: string, variables: Variables): string {
+  const { values, areComplete } = variables;
+  return text.replace(VARIABLE, (placeholder, name?: string, fallback: string = '') => {
+    if (name === undefined) return '$';
+    const isKnown = values.has(name) ? values.get(name) !== undefined : areComplete;
+    return isKnown ? values.get(name) || expandVariables(fallback, variables) : placeholder;
+  });
+}
+
+/** Flux substitutes in the YAML of an object, so `${replicas}` becomes a number. */
+function parseYamlValue(text: string): unknown {
+  const [{ value, error }] = readYaml(`value: ${text}\n`);
+  return error ? text : (at(value, 'value') ?? null);
 }

@@ -1,6 +1,5 @@
 import { kafkaConnectChanges } from './changes/connect';
-import { kafkaHoldConflicts } from './changes/hold-conflicts';
-import { kafkaChanges } from './changes/kafka-changes';
+import { kafkaChanges, kafkaHoldConflicts } from './changes/kafka-changes';
 import { CONFLUENT } from './confluent/model';
 import { CONFLUENT_RESOURCES } from './confluent/resources';
 import { KAFKA_USAGE } from './cost';

@@ -1,4 +1,4 @@
-import { CLICKHOUSE_KEEPER } from './keeper-model';
+import { CLICKHOUSE_KEEPER } from './keeper';
 import { CLICKHOUSE, tablesCondition } from './model';
 import { Fields } from '../../../core/manifests/value';
 import { quorumCondition } from '../../../support/model/conditions/quorum';

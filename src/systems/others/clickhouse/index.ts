@@ -1,6 +1,5 @@
 import { ALTINITY } from './altinity';
-import { CLICKHOUSE_KEEPER } from './keeper-model';
-import { CLICKHOUSE_KEEPER_STEPS } from './keeper-steps';
+import { CLICKHOUSE_KEEPER, CLICKHOUSE_KEEPER_STEPS } from './keeper';
 import { CLICKHOUSE } from './model';
 import { CLICKHOUSE_KEEPER_SETTINGS, CLICKHOUSE_SETTINGS } from './settings';
 import { CLICKHOUSE_STEPS } from './steps';

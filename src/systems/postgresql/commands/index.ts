@@ -1,5 +1,4 @@
-import { postgresHoldConflicts } from './changes/hold-conflicts';
-import { postgresChanges } from './changes/postgres-changes';
+import { postgresChanges, postgresHoldConflicts } from './changes/postgres-changes';
 import { CLOUDNATIVE_PG } from './cloudnative-pg/model';
 import { CLOUD_NATIVE_PG_RESOURCES } from './cloudnative-pg/resources';
 import { CRUNCHY } from './crunchy';

@@ -1,3 +1,4 @@
+import { FindHoldConflicts, HeldServer, HoldConflict } from '../../../core/changes/held-server';
 import { Effect } from '../../../core/changes/known-kind';
 import { CompareSystems, DeclaredSystem, findSameSystem, SystemChange } from '../../../core/changes/system-change';
 import { UpgradeValidator } from '../../../core/changes/transition';
@@ -8,6 +9,7 @@ import { DEFAULT_MAX_CLIENTS } from '../connection-limit';
 import { BACKUP_USER, FILE_BACKUP_USER, SERVER, USERS_FILE } from '../identity';
 import { LISTING_COMMANDS } from '../listing-commands';
 import { PUBLISH_EXCEPT_TO_SENTINELS } from '../sentinel-channel';
+import { passwordVolumeName } from '../server';
 
 /** A cluster as its manifests describe it. */
 interface DeclaredCluster {
@@ -257,3 +259,30 @@ export const valkeyTransition: UpgradeValidator = (from, to) =>
         },
       ]
     : [];
+
+export const valkeyHoldConflicts: FindHoldConflicts = (before, after) => [
+  ...removedPasswordConflicts(before, after),
+  ...memoryConflicts(before, after),
+];
+
+/** Reports the users that stay, but lose their `passwordSecret`. A removed user is revoked without a restart. */
+function removedPasswordConflicts(before: HeldServer, after: HeldServer): HoldConflict[] {
+  const users = after.files[USERS_FILE]?.match(/^\S+/gm) ?? [];
+  return users
+    .map(passwordVolumeName)
+    .filter((volume) => before.secrets[volume] !== undefined && after.secrets[volume] === undefined)
+    .map((volume) => ({
+      path: ['authentication', volume],
+      was: before.secrets[volume],
+      harm: 'the running servers keep the password of that Secret',
+    }));
+}
+
+/** A container reads valkey.conf at each start, but its limit belongs to the pod. */
+function memoryConflicts(before: HeldServer, after: HeldServer): HoldConflict[] {
+  const [was, is] = [before, after].map(({ files }) => /^maxmemory (.*)$/m.exec(files['valkey.conf'] ?? '')?.[1]);
+  const grows = parseInt(is ?? '', 10) > parseInt(was ?? '', 10);
+  if (!grows || before.memoryLimit === after.memoryLimit) return [];
+  const harm = 'a container that restarts gets the new value within the former memory limit, and can be killed for it';
+  return [{ path: ['maxmemory'], was, is, harm }];
+}

@@ -1,5 +1,4 @@
-import { valkeyChanges } from './changes';
-import { valkeyHoldConflicts } from './hold-conflicts';
+import { valkeyChanges, valkeyHoldConflicts } from './changes';
 import { REDIS } from './model';
 import { OPSTREE } from './opstree';
 import { VALKEY_PROFILE } from './profile';

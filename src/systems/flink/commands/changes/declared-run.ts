@@ -1,4 +1,3 @@
-import { readPlanSettings } from './plan-settings';
 import { DeclaredSystem } from '../../../../core/changes/system-change';
 import { at, Fields, asMaps } from '../../../../core/manifests/value';
 import {
@@ -22,6 +21,7 @@ import {
 } from '../../identity';
 import { IGNORE_UNCLAIMED_KEY } from '../../run';
 import { claimsRestoredState } from '../../settings';
+import { DEDUPLICATION_KEY } from '../../sql/captures';
 
 /**
  * A run of a stream processor, as its manifests describe it: the Job of its JobManagers, or the operator's object.
@@ -220,4 +220,30 @@ export function isEarlierName(before = '', after = ''): boolean {
 function parseVersionedName(name: string): { stem: string; version: string } | undefined {
   const [, stem, numbers] = /^(.*?)(\d+(?:-\d+)*)$/.exec(name) ?? [];
   return numbers === undefined ? undefined : { stem, version: numbers.replace(/-/g, '.') };
+}
+
+const PLAN_SETTINGS = /^(table\.|pipeline\.(operator-chaining|auto-generate-uids))/;
+
+/** Settings of the planner that only change the parameters of operators, or what a client shows. */
+const PARAMETERS = [
+  'table.display.max-column-width',
+  'table.exec.async-lookup.buffer-capacity',
+  'table.exec.async-lookup.timeout',
+  'table.exec.mini-batch.allow-latency',
+  'table.exec.mini-batch.size',
+  'table.exec.rank.topn-cache-size',
+  'table.exec.source.idle-timeout',
+  'table.exec.state.ttl',
+  'table.generated-code.max-length',
+];
+
+/** Returns the settings that can change the operators of a job, or their IDs. */
+function readPlanSettings(settings: Record<string, unknown>): Record<string, string> {
+  return Object.fromEntries(
+    Object.entries(settings)
+      .filter(([key]) => PLAN_SETTINGS.test(key) && !PARAMETERS.includes(key))
+      .map(([key, value]) => [key, String(value)])
+      // That is Flink's default, with which a job keeps the plan that it has without the setting.
+      .filter(([key, value]) => key !== DEDUPLICATION_KEY || value.toLowerCase() !== 'false'),
+  );
 }

@@ -1,6 +1,5 @@
 import { describeEmptyStart, describeSavepointAccess, findRestoreCode } from './change-advice';
 import { DeclaredRun } from './declared-run';
-import { releaseStepTest } from './release-steps';
 import {
   judgeMaxParallelism,
   incompatibleStateChanges,
@@ -8,9 +7,12 @@ import {
   judgeUnreadableCheckpoint,
 } from './state-compatibility';
 import { Effect } from '../../../../core/changes/known-kind';
+import { ChangedField } from '../../../../core/changes/system-change';
+import { stringifyJson } from '../../../../core/manifests/json-text';
+import { workingFilesName } from '../../../../render/builtin/names';
 import { isSameStore, judgeStore, ProcessorChange } from '../../../../workloads/stream/changes/state-fit';
 import { compareReleases } from '../../../../workloads/stream/release-number';
-import { savepointRecordName } from '../../identity';
+import { deriveJobId, LEADER, RELEASE_VARIABLE, savepointRecordName, WORKER } from '../../identity';
 
 /*
  * Changes of a processor that has `release` after the change. scripts/start-release.sh has the behaviour that they
@@ -236,4 +238,43 @@ function judgeSuspension(before: DeclaredRun, after: DeclaredRun): OptionalChang
     : '';
   const remedy = `its pods stop without a savepoint, and the job continues from its last checkpoint when suspended is removed${transactionHint}`;
   return { effect: Effect.CONTENTS_CHANGED, path: ['suspended'], is: true, remedy };
+}
+
+/** The ends of the paths with the number of the release, and with the hash of files that are compared themselves. */
+const DERIVED_FIELDS = [`.env[${RELEASE_VARIABLE}].value`, '.annotations[cdk8s-data/files]'];
+
+/**
+ * Returns a test for the changes of objects that each release makes: another Job of JobManagers, whose predecessor the
+ * TaskManagers delete, and its name, number and image in the other objects.
+ */
+function releaseStepTest(before: DeclaredRun, after: DeclaredRun): (field: ChangedField) => boolean {
+  const { name, namespace } = after.processor;
+  const [formerJob, job] = [before, after].map(leaderJobName);
+  return ({ object, path, was, is }) => {
+    if (object.namespace !== namespace) return false;
+    if (path === '') {
+      return (
+        ['ConfigMap', 'Job'].includes(object.kind) &&
+        [formerJob, job].flatMap((each) => [each, workingFilesName(each)]).includes(object.name)
+      );
+    }
+    if (![`${name}-${LEADER}`, `${name}-${WORKER}`].includes(object.name)) return false;
+    if (was === before.image && is === after.image) return true;
+    return DERIVED_FIELDS.some((end) => path.endsWith(end)) || withoutRun(was, before) === withoutRun(is, after);
+  };
+}
+
+function leaderJobName({ processor }: DeclaredRun): string {
+  return processor.workloads.find(({ component }) => component === LEADER)!.name;
+}
+
+/** Returns a value as a text, without the name of the run and the ID of its job. */
+function withoutRun(value: unknown, declared: DeclaredRun): string {
+  const { name, namespace } = declared.processor;
+  const run = leaderJobName(declared).slice(`${name}-${LEADER}-`.length);
+  return stringifyJson(value ?? null)
+    .split(deriveJobId(`/${namespace}/${name}.${run}`))
+    .join('')
+    .split(run)
+    .join('');
 }

@@ -1,6 +1,7 @@
 import { captureChanges } from './captures';
 import { databaseAndUserChanges } from './databases-and-users';
 import { existingChanges, keepsOwnership } from './existing';
+import { FindHoldConflicts, HeldServer, HoldConflict, loginRuleConflicts } from '../../../../core/changes/held-server';
 import { Effect } from '../../../../core/changes/known-kind';
 import { CompareSystems, DeclaredSystem, findSameSystem, SystemChange } from '../../../../core/changes/system-change';
 import { at, asMaps } from '../../../../core/manifests/value';
@@ -112,4 +113,15 @@ function emptyVolumeChanges(previous: DeclaredSystem, next: DeclaredSystem): Clu
     });
   }
   return changes;
+}
+
+export const postgresHoldConflicts: FindHoldConflicts = (before, after) => [
+  ...['pg_hba.conf', 'pg_ident.conf'].flatMap((file) => loginRuleConflicts(before, after, file)),
+  ...firstCaptureConflicts(before, after),
+];
+
+function firstCaptureConflicts(before: HeldServer, after: HeldServer): HoldConflict[] {
+  const [wasLogical, isLogical] = [before, after].map(({ command }) => command.includes('--wal_level=logical'));
+  if (wasLogical || !isLogical) return [];
+  return [{ path: ['wal_level'], is: 'logical', harm: "a capture can't create its slot in the running server" }];
 }

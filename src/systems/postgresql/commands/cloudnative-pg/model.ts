@@ -1,20 +1,22 @@
-import { instanceDemand } from './demand';
 import { CLOUDNATIVE_PG_LIVE } from './live';
-import { judgeSiteLoss } from './site-loss';
+import { isReplica } from './sites';
 import { at, Fields, asMaps } from '../../../../core/manifests/value';
 import { failoverCondition } from '../../../../support/model/conditions/primary';
 import { statelessCondition } from '../../../../support/model/conditions/stateless';
 import { OperatorDefinition } from '../../../../support/model/definition';
 import {
-  withAntiAffinity,
+  findVersionTag,
   HOSTNAME_KEY,
   operatorPool,
-  withoutEmptyPools,
+  podDemand,
   SpecField,
-  findVersionTag,
+  withAntiAffinity,
+  withoutEmptyPools,
   ZONE_KEY,
 } from '../../../../support/model/operator-pools';
-import { DisruptionBudget, HelperPods, ServingCondition, Pool } from '../../../../support/model/system';
+import { Inventory } from '../../../../support/model/read/inventory';
+import { DisruptionBudget, HelperPods, PodDemand, Pool, ServingCondition } from '../../../../support/model/system';
+import { Judgement } from '../../../../support/model/verdict';
 import { commitsLocally, POSTGRESQL, manualFailoverCondition, synchronousReplicationAdvice } from '../model';
 
 export const CLOUDNATIVE_PG: OperatorDefinition = {
@@ -171,4 +173,75 @@ function poolerPool(spec: SpecField, cluster: string): Pool & HelperPods {
     demand,
     restartBatchSize: { value: strategy.text === 'Recreate' ? pool.replicas : 0, field: strategy.field },
   };
+}
+
+const PLUGIN = 'barman-cloud.cloudnative-pg.io';
+
+/**
+ * Returns the requests of an instance: the server, the sidecar of the backup plugin, and the claims for data, the log
+ * and tablespaces.
+ */
+function instanceDemand(spec: SpecField, inventory: Inventory): PodDemand {
+  const storages = [
+    spec.at('storage'),
+    spec.at('walStorage'),
+    ...spec.at('tablespaces').items.map((tablespace) => tablespace.at('storage')),
+  ];
+  const claims = storages.filter(({ isSet }) => isSet).map(claimSpec);
+  const name = findObjectStoreName(spec);
+  const store = inventory.findByName('barmancloud.cnpg.io/ObjectStore', name, spec.source);
+  const sidecars =
+    name === undefined ? {} : { 'plugin-barman-cloud': at(store, 'spec', 'instanceSidecarConfiguration', 'resources') };
+  return podDemand(spec.at('resources'), claims, sidecars);
+}
+
+function claimSpec(storage: SpecField): Fields {
+  const size = storage.at('size').or(storage.at('pvcTemplate.resources.requests.storage'));
+  return size.sizedClaim(storage.at('storageClass').or(storage.at('pvcTemplate.storageClassName')));
+}
+
+/**
+ * Returns the name of the ObjectStore that sizes the sidecar: the cluster's own, or the one that a replica cluster
+ * follows.
+ * Source:
+ * https://github.com/cloudnative-pg/plugin-barman-cloud/blob/v0.15.0/internal/cnpgi/operator/lifecycle_resources.go
+ */
+function findObjectStoreName(spec: SpecField): string | undefined {
+  const source = spec.at('externalClusters').items.filter(({ map }) => map.name === spec.at('replica.source').value);
+  return [...spec.at('plugins').items, ...source.map((cluster) => cluster.at('plugin'))]
+    .find(({ map }) => map.name === PLUGIN && map.enabled !== false)
+    ?.at('parameters.barmanObjectName').text;
+}
+
+/**
+ * Judges the loss of the whole Kubernetes cluster, for a Cluster with a second site.
+ * https://cloudnative-pg.io/docs/1.30/replica_cluster
+ */
+function judgeSiteLoss(spec: SpecField): Judgement | undefined {
+  const replica = spec.at('replica');
+  if (!replica.isSet || replica.at('enabled').value === false) return undefined;
+  const primary = replica.at('primary').or(replica.at('source'));
+  if (isReplica(spec.source)) {
+    return {
+      verdict: 'serves',
+      reason: `this site is a replica of ${primary.text}, which does not wait for it`,
+      fields: [primary.field],
+    };
+  }
+  const isArchived =
+    spec.at('backup.barmanObjectStore').isSet ||
+    asMaps(spec.map.plugins).some(({ isWALArchiver }) => isWALArchiver === true);
+  const timeout = spec.at('postgresql.parameters.archive_timeout');
+  const lost = isArchived
+    ? `the writes that are not archived yet, about the last ${withUnit(timeout.text ?? '5min')}`
+    : 'the writes that it has not received';
+  return {
+    verdict: 'loses-data',
+    reason: `the other site serves after a person promotes it, without ${lost}`,
+    fields: [primary.field, ...(isArchived ? [timeout.field] : [])],
+  };
+}
+
+function withUnit(duration: string): string {
+  return /^\d+$/.test(duration) ? `${duration}s` : duration;
 }

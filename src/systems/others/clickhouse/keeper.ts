@@ -1,6 +1,7 @@
 import { quorumCondition } from '../../../support/model/conditions/quorum';
 import { bitnamiFamily, singleFolderFamily, OFFICIAL_IMAGE } from '../../../support/model/data-definition';
 import { SystemDefinition } from '../../../support/model/definition';
+import { moreOf, SystemSteps } from '../../../support/model/procedure';
 
 export const CLICKHOUSE_KEEPER: SystemDefinition = {
   engine: 'clickhouse-keeper',
@@ -19,4 +20,19 @@ export const CLICKHOUSE_KEEPER: SystemDefinition = {
   },
   roleOf: () => 'server',
   design: (servers) => ({ conditions: [quorumCondition(servers)] }),
+};
+
+/** Source: https://clickhouse.com/docs/guides/sre/keeper/clickhouse-keeper#recovering-after-losing-quorum */
+export const CLICKHOUSE_KEEPER_STEPS: SystemSteps = {
+  withoutOperator: [
+    {
+      clause: moreOf('servers'),
+      steps: ({ clause }) => ({
+        members: [
+          'add one server to the raft_configuration of all servers, start it, and wait until it is a follower',
+          `repeat that until you ${clause}, because several empty servers can elect an empty leader`,
+        ],
+      }),
+    },
+  ],
 };
