@@ -2,7 +2,7 @@
  * Recognizes the clusters that add nodes when pods need them. They may have no node at all.
  */
 
-import type { ClusterFacts } from './collect';
+import type { ClusterFacts } from './finding';
 import { KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
 import { at, asMaps } from '../../core/manifests/value';
 import { isNotFound, KubectlResult } from '../cluster/kubectl';

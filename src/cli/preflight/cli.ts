@@ -1,7 +1,7 @@
 import { checkNamespaces, checkPermissions } from './access';
 import { checkKinds, checkOperators, checkVersion } from './api';
-import { PreflightFacts, readClusterFacts, readPreflightFacts } from './collect';
-import { PreflightCheck, PreflightFinding, PreflightOutcome } from './finding';
+import { readClusterFacts, readPreflightFacts } from './collect';
+import { PreflightCheck, PreflightFacts, PreflightFinding, PreflightOutcome } from './finding';
 import { checkNodes } from './nodes';
 import { suggestPlatform } from './platform';
 import { checkPodSecurity } from './pod-security';

@@ -4,6 +4,7 @@
  */
 
 import { Permission, permissionKey, requiredPermissions } from './access';
+import { ObjectsRead, ClusterFacts, NamespaceFacts, PreflightFacts } from './finding';
 import { ManifestRequirements } from './requirements';
 import { KubeObject, objectNameOf } from '../../core/manifests/kube-object';
 import { isNotFound, Kubectl, KubectlResult } from '../cluster/kubectl';
@@ -17,8 +18,6 @@ import {
   valueOrUndefined,
 } from '../cluster/lists';
 
-type ObjectsRead = KubectlResult<KubeObject[]>;
-
 const CERT_MANAGER = 'cert-manager.io/v1';
 const ISSUERS: ApiResource = { apiVersion: CERT_MANAGER, kind: 'Issuer', plural: 'issuers', isNamespaced: true };
 const CLUSTER_ISSUERS: ApiResource = {
@@ -27,45 +26,6 @@ const CLUSTER_ISSUERS: ApiResource = {
   plural: 'clusterissuers',
   isNamespaced: false,
 };
-
-/** The facts that don't depend on manifests. */
-export interface ClusterFacts {
-  /** `v1.34.2-gke.1500`. */
-  readonly version: KubectlResult<string>;
-  /** The served versions of each API group. */
-  readonly versionsByGroup: ReadonlyMap<string, readonly string[]>;
-  readonly nodes: ObjectsRead;
-  readonly storageClasses: ObjectsRead;
-  readonly csiDrivers: ObjectsRead;
-  /** The kinds of the group auto.gke.io. Undefined if they can't be read. */
-  readonly gkeResources?: readonly ApiResource[];
-  /** The Deployments of all namespaces. */
-  readonly deployments: ObjectsRead;
-  /** The ConfigMap that the cluster autoscaler writes in kube-system. */
-  readonly autoscalerStatus: KubectlResult<unknown>;
-}
-
-export interface NamespaceFacts {
-  /** The value is undefined if the namespace does not exist. */
-  readonly object: KubectlResult<KubeObject | undefined>;
-  readonly quotas: ObjectsRead;
-  readonly limitRanges: ObjectsRead;
-  readonly pods: ObjectsRead;
-  readonly claims: ObjectsRead;
-  readonly jobs: ObjectsRead;
-  readonly issuers: ObjectsRead;
-  readonly secretNames: KubectlResult<string[]>;
-}
-
-export interface PreflightFacts extends ClusterFacts {
-  /** The kinds of each served API version that the manifests use. */
-  readonly resources: ReadonlyMap<string, KubectlResult<ApiResource[]>>;
-  readonly namespaces: ReadonlyMap<string, NamespaceFacts>;
-  readonly pods: ObjectsRead;
-  readonly clusterIssuers: ObjectsRead;
-  /** The keys of the permissions that the user has, of those that the manifests need. */
-  readonly grantedPermissions: KubectlResult<ReadonlySet<string>>;
-}
 
 export async function readClusterFacts(kubectl: Kubectl): Promise<ClusterFacts> {
   const versionsByGroup = await servedVersions(kubectl);

@@ -4,13 +4,13 @@
  */
 
 import { detectAutoscaler } from './autoscaling';
-import type { PreflightFacts } from './collect';
 import {
+  findingsOrPassed,
+  formatDistinctNames,
   objectReferences,
   PreflightCheck,
+  PreflightFacts,
   PreflightFinding,
-  formatDistinctNames,
-  findingsOrPassed,
   unreadableFinding,
 } from './finding';
 import { initAndMainContainers, existingPods, RequiredPodSet } from './requirements';

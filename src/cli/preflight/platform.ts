@@ -4,7 +4,7 @@
 
 import { parseKubernetesMinor } from './api';
 import { autoModeShare, detectAutoscaler, isAutopilot } from './autoscaling';
-import type { ClusterFacts } from './collect';
+import type { ClusterFacts } from './finding';
 import { AUTO_MODE_DRIVER, findDriverProblem } from './storage';
 import { REGION_LABEL } from './zones';
 import { KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';

@@ -4,13 +4,13 @@
  */
 
 import { findApiResource } from './access';
-import type { PreflightFacts } from './collect';
 import {
+  findingsOrPassed,
+  formatDistinctNames,
   objectReferences,
   PreflightCheck,
+  PreflightFacts,
   PreflightFinding,
-  formatDistinctNames,
-  findingsOrPassed,
   unreadableFinding,
 } from './finding';
 import { initAndMainContainers, existingPods, namespaceOf, RequiredPodSet, ManifestRequirements } from './requirements';

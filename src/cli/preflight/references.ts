@@ -2,13 +2,13 @@
  * Checks that the Secrets and issuers exist that the manifests name but don't create.
  */
 
-import type { PreflightFacts } from './collect';
 import {
+  findingsOrPassed,
+  formatDistinctNames,
   objectReferences,
   PreflightCheck,
+  PreflightFacts,
   PreflightFinding,
-  formatDistinctNames,
-  findingsOrPassed,
   unreadableFinding,
 } from './finding';
 import { CRD_KIND, namespaceOf, ManifestRequirements } from './requirements';

@@ -4,13 +4,14 @@
  */
 
 import { autoModeShare } from './autoscaling';
-import type { ClusterFacts, PreflightFacts } from './collect';
 import {
+  ClusterFacts,
+  findingsOrPassed,
+  formatDistinctNames,
   objectReferences,
   PreflightCheck,
+  PreflightFacts,
   PreflightFinding,
-  formatDistinctNames,
-  findingsOrPassed,
   unreadableFinding,
 } from './finding';
 import { ManifestRequirements } from './requirements';

@@ -2,7 +2,7 @@
  * Chooses between the fix for a first install and the fix for a system that has data.
  */
 
-import type { PreflightFacts } from './collect';
+import type { PreflightFacts } from './finding';
 import { namespaceOf } from './requirements';
 import { KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
 import { INSTANCE_LABEL } from '../../render/builtin/names';

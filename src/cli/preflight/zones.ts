@@ -2,13 +2,13 @@
  * Compares the zones that pods need with those of the nodes.
  */
 
-import type { PreflightFacts } from './collect';
 import {
+  findingsOrPassed,
+  formatDistinctNames,
   objectReferences,
   PreflightCheck,
+  PreflightFacts,
   PreflightFinding,
-  formatDistinctNames,
-  findingsOrPassed,
   unreadableFinding,
 } from './finding';
 import { shortageFinding, topologyRules } from './nodes';

@@ -1,12 +1,12 @@
-import { runHealthChecks, DeepResult } from './deep';
-import { ObjectGroup, groupObjects } from './groups';
+import { runHealthChecks } from './deep';
+import { groupObjects } from './groups';
 import { listLeftovers } from './leftovers';
 import { withLogs } from './logs';
 import { externalEntry, lacksServers, serverlessEntry, workEntry } from './others';
 import { PeerLogs } from './peer-logs';
 import { StatusEntry, isPassingState, StatusProblem, Status } from './report';
-import { systemEntry } from './system';
-import { ClusterView } from './view';
+import { DeepResult, systemEntry } from './system';
+import { ClusterView, ObjectGroup } from './view';
 import { objectNameOf } from '../../core/manifests/kube-object';
 import { groupByKeys } from '../../core/manifests/lookups';
 import { hideSecrets } from '../../core/secrets/hide-secrets';

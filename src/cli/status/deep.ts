@@ -2,8 +2,8 @@
 
 import { killedProcessProblems } from './memory';
 import { StatusProblem } from './report';
-import { findLiveDefinition, findMembers } from './system';
-import { namespaceOf, ClusterView } from './view';
+import { DeepResult, findMembers } from './system';
+import { ClusterView, findLiveDefinition, namespaceOf } from './view';
 import {
   Fault,
   HealthCheck,
@@ -15,14 +15,6 @@ import {
 import { System } from '../../support/model/system';
 import { FORBIDDEN, Kubectl, KubectlResult } from '../cluster/kubectl';
 import { valueOrUndefined } from '../cluster/lists';
-
-/** The result of a system's health checks. */
-export interface DeepResult {
-  readonly members: readonly RunningPod[];
-  /** The names of the Ready members that count as down. */
-  readonly impaired: ReadonlySet<string>;
-  readonly problems: readonly StatusProblem[];
-}
 
 /** Runs the health checks of a system. Returns undefined if it has none, or no Ready member. */
 export async function runHealthChecks(

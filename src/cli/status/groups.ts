@@ -1,25 +1,13 @@
 /* Groups the objects of a cluster into the entries that `status` lists. */
 
 import { isInstalled, isMemberClaim } from './leftovers';
-import { isOurs, namespaceOf, ClusterView } from './view';
+import { ClusterView, isOurs, namespaceOf, ObjectGroup } from './view';
 import { EXISTING_LABEL } from '../../core/manifests/existing';
 import { KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
 import { groupByKeys } from '../../core/manifests/lookups';
 import { INSTANCE_LABEL, NAME_LABEL } from '../../render/builtin/names';
 import { resourceHealth } from '../../support/model/read/health';
 import { System } from '../../support/model/system';
-
-/** The objects of one entry. It has no pods, apart from those with the labels of this library. */
-export interface ObjectGroup {
-  readonly name: string;
-  readonly namespace: string;
-  readonly objects: readonly KubeObject[];
-  readonly system?: System;
-  /** The ConfigMap that stands for a system outside of the cluster. */
-  readonly externalMarker?: KubeObject;
-  /** Whether it only has objects that an uninstall leaves. */
-  readonly isUninstalled?: boolean;
-}
 
 const KINDS_WITH_OWN_ENTRY = ['StatefulSet', 'Deployment', 'Job', 'CronJob'];
 

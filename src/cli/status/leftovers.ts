@@ -3,9 +3,8 @@
  */
 
 import { componentOf, isHeadlessService, isSetupJob, isSupporting } from './constructs';
-import type { ObjectGroup } from './groups';
 import { Leftovers } from './report';
-import { ClusterView, isOurs, namespaceOf } from './view';
+import { ClusterView, isOurs, namespaceOf, ObjectGroup } from './view';
 import { jobState } from './workloads';
 import { findConstructOf } from '../../catalogue/systems';
 import { KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';

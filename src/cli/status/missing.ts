@@ -3,12 +3,11 @@
  */
 
 import { componentOf, isHeadlessService, isSupporting } from './constructs';
-import type { ObjectGroup } from './groups';
 import { isMainWorkload } from './leftovers';
 import { Need, readNeeds } from './needs';
 import { StatusProblem } from './report';
 import { findFinishedCreators, rerunJobsStep } from './secrets';
-import { ClusterView, isOurs } from './view';
+import { ClusterView, isOurs, ObjectGroup } from './view';
 import { findConstructOf } from '../../catalogue/systems';
 import { KubeObject, objectNameOf } from '../../core/manifests/kube-object';
 import { groupByKeys } from '../../core/manifests/lookups';

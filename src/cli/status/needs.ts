@@ -3,11 +3,10 @@
  */
 
 import { componentOf, isHeadlessService, isSupporting } from './constructs';
-import type { ObjectGroup } from './groups';
 import { State } from './report';
 import { CERTIFICATE, runsToCompletion } from './resources';
 import { currentJobs, findBackupQuestion } from './tasks';
-import { ClusterView, isOurs, namespaceOf } from './view';
+import { ClusterView, findLiveDefinition, isOurs, namespaceOf, ObjectGroup } from './view';
 import { desiredReplicas, jobState } from './workloads';
 import { findConstructOf, isLastingJob, RESOURCES } from '../../catalogue/systems';
 import { EXISTING_LABEL } from '../../core/manifests/existing';
@@ -53,7 +52,7 @@ export function readNeeds(group: ObjectGroup, view: ClusterView): Need[] {
     ...jobs.filter((job) => ['running', 'suspended'].includes(jobState(job))),
   ];
   const [resource] = group.system?.objects ?? [];
-  const ofOperator = resource && isOurs(resource) ? group.system?.live?.needs?.(resource, view.inventory) : undefined;
+  const ofOperator = group.system && findLiveDefinition(group.system)?.needs?.(resource, view.inventory);
   return [
     ...(workloads.length > 0 ? serviceNeeds(group, workloads, ours) : []),
     ...active.flatMap((object) => [

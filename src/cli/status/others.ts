@@ -3,7 +3,6 @@
  */
 
 import { componentOf, isSetupJob } from './constructs';
-import { ObjectGroup } from './groups';
 import { killedContainerProblems } from './memory';
 import { missingObjectProblems } from './missing';
 import { diagnosePod, objectProblem } from './pods';
@@ -11,7 +10,7 @@ import { StatusEntry, Findings, StatusProblem, mergeFindings, worstState } from 
 import { runsToCompletion } from './resources';
 import { commonFindings } from './system';
 import { currentJobs, scheduleProblems } from './tasks';
-import { isOurs, newestFirst, ClusterView } from './view';
+import { ClusterView, isOurs, newestFirst, ObjectGroup } from './view';
 import { jobState, readyPodCount, desiredReplicas, workloadProblems } from './workloads';
 import { CONSTRUCTS, findConstructOf, isLastingJob } from '../../catalogue/systems';
 import { ExistingMarker } from '../../core/manifests/existing';

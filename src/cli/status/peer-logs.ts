@@ -5,8 +5,8 @@
 import { faultProblem } from './deep';
 import { MAX_LOGS } from './logs';
 import { StatusEntry, StatusProblem } from './report';
-import { findLiveDefinition, findMembers } from './system';
-import { ClusterView, namespaceOf } from './view';
+import { findMembers } from './system';
+import { ClusterView, findLiveDefinition, namespaceOf } from './view';
 import { asMaps, at } from '../../core/manifests/value';
 import { hideSecrets } from '../../core/secrets/hide-secrets';
 import { RunningPod, serverContainerName } from '../../support/model/live';

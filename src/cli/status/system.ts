@@ -2,8 +2,6 @@
  * The state of one data system.
  */
 
-import type { DeepResult } from './deep';
-import { ObjectGroup } from './groups';
 import { killedContainerProblems } from './memory';
 import { missingObjectProblems } from './missing';
 import { Forecast, Loss } from './outlook';
@@ -20,7 +18,7 @@ import {
 } from './report';
 import { certificateFindings, resourceProblems } from './resources';
 import { findRepeatSearchStep, scheduledBackups, scheduleFindings, setupFindings } from './tasks';
-import { isOurs, ClusterView } from './view';
+import { ClusterView, findLiveDefinition, isOurs, ObjectGroup } from './view';
 import { isRollingOut, desiredReplicas, workloadProblems } from './workloads';
 import { formatCount } from '../../core/guarantees/words';
 import { annotationOf, groupKindOf, KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
@@ -29,7 +27,6 @@ import { Failure } from '../../core/plan';
 import { RISKS_ANNOTATION } from '../../render/builtin/annotations/accepted-risks';
 import { HOLD_ANNOTATION } from '../../render/builtin/annotations/change-hints';
 import { LiveDefinition, RunningPod } from '../../support/model/live';
-import { readDeclaredGroups } from '../../support/model/read/declared-groups';
 import { isBeingDeleted } from '../../support/model/read/health';
 import { System } from '../../support/model/system';
 import { PODS } from '../cluster/lists';
@@ -37,17 +34,18 @@ import { findReasonNotToJudge, Surroundings } from '../model/judge/setup';
 import { readDeclaredGuarantees } from '../model/read/declared-guarantees';
 import { hasKnownZones, podsOfWorkload, runningPods } from '../model/read/running';
 
+/** The result of a system's health checks. */
+export interface DeepResult {
+  readonly members: readonly RunningPod[];
+  /** The names of the Ready members that count as down. */
+  readonly impaired: ReadonlySet<string>;
+  readonly problems: readonly StatusProblem[];
+}
+
 const DECLARED_LOSSES: Readonly<Record<string, readonly Loss[]>> = {
   [Failure.NODE]: ['node'],
   [Failure.ZONE]: ['zone', 'node'],
 };
-
-/**
- * Returns the health checks, runbooks and commands for a system, if this library runs it with one of its own engines.
- */
-export function findLiveDefinition({ objects: [first], live }: System): LiveDefinition | undefined {
-  return isOurs(first) && readDeclaredGroups(first).length === 0 ? live : undefined;
-}
 
 /** Returns the members of a system with their Pods, or undefined if they are not known. */
 export function findMembers(system: System, view: ClusterView): RunningPod[] | undefined {

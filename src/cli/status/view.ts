@@ -1,10 +1,14 @@
 import { UnreadResource } from './report';
+import { OPERATORS, SERVERS } from '../../catalogue/systems';
 import { formatCount } from '../../core/guarantees/words';
-import { KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
+import { groupKindOf, KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
 import { groupByKeys } from '../../core/manifests/lookups';
 import { at, asMaps } from '../../core/manifests/value';
 import { MANAGED_BY_LABEL, MANAGED_BY_VALUE } from '../../render/builtin/names';
+import { LiveDefinition } from '../../support/model/live';
+import { readDeclaredGroups } from '../../support/model/read/declared-groups';
 import { Inventory } from '../../support/model/read/inventory';
+import { System } from '../../support/model/system';
 import { qualifiedResourceName, ApiResource } from '../cluster/lists';
 
 export const [MINUTE, HOUR, DAY] = [60, 3600, 86400];
@@ -130,4 +134,24 @@ export function isOurs(object: KubeObject): boolean {
 
 export function namespaceOf(object: KubeObject): string {
   return objectNameOf(object).namespace ?? '';
+}
+
+/** The objects of one entry. It has no pods, apart from those with the labels of this library. */
+export interface ObjectGroup {
+  readonly name: string;
+  readonly namespace: string;
+  readonly objects: readonly KubeObject[];
+  readonly system?: System;
+  /** The ConfigMap that stands for a system outside of the cluster. */
+  readonly externalMarker?: KubeObject;
+  /** Whether it only has objects that an uninstall leaves. */
+  readonly isUninstalled?: boolean;
+}
+
+/**
+ * Returns the health checks, runbooks and commands for a system, if this library runs it with one of its own engines.
+ */
+export function findLiveDefinition({ objects: [first], family }: System): LiveDefinition | undefined {
+  if (!isOurs(first) || readDeclaredGroups(first).length > 0) return undefined;
+  return (OPERATORS.find(({ kinds }) => kinds.includes(groupKindOf(first))) ?? SERVERS.get(family)?.model)?.live;
 }

@@ -3,8 +3,6 @@
  * pods the system needs.
  */
 
-import type { LiveDefinition } from './live';
-import type { Settings } from './read/settings';
 import { DecidingField, Judgement, Storage, Verdict } from './verdict';
 import { KubeObject } from '../../core/manifests/kube-object';
 import { Fields } from '../../core/manifests/value';
@@ -164,7 +162,7 @@ export interface SystemDesign {
   /** Whether its operator writes backups. */
   readonly hasBackups?: boolean;
   /** The settings of its servers, which their version may refuse. */
-  readonly settings?: Settings;
+  readonly settings?: { findMatch(pattern: RegExp): SourcedValue<string> | undefined };
 }
 
 export interface System extends SystemDesign {
@@ -179,7 +177,6 @@ export interface System extends SystemDesign {
   readonly objects: readonly KubeObject[];
   readonly pools: readonly Pool[];
   readonly sources: readonly string[];
-  readonly live?: LiveDefinition;
 }
 
 export function totalReplicas(pools: readonly PodSet[]): number {

@@ -37,7 +37,6 @@ export function findSystems(inventory: Inventory): FoundSystems {
           originalVersion: originalVersion(system.engine, rest.engine ?? system.engine, findVersionNumber(version)),
           objects: [resource, ...otherResources],
           sources: [...operator.sources, ...system.sources],
-          live: operator.live,
         })),
       ),
   );
@@ -109,6 +108,5 @@ function assembleSystem(
       ...proxies.map((proxy) => statelessCondition([proxy])),
     ],
     sources: system.sources,
-    live: system.live,
   };
 }
