@@ -23,7 +23,7 @@ export interface ImageFamily {
   readonly name: string;
   /** The repositories without their registry: `library/postgres`. A mirror is recognized by the last part. */
   readonly repositories: readonly string[];
-  /** The name of its version steps in src/catalogue/transitions.ts, if it is not the engine. */
+  /** The key of its `software` in the system's `SystemSupport`, if it is not the engine. */
   readonly software?: string;
   /** The ID of the user that runs the server if the pod names none, as far as it is known. */
   readonly user?: number;

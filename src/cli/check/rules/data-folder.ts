@@ -11,7 +11,7 @@ export const DATA_FOLDER: ChangeRule = {
   proves:
     'A server keeps looking for its data in the same file and folder of the same volume, on the same node if the volume is local, and under the same name. The folder follows from its image, variables, arguments, configuration files and mounts.',
   source:
-    'By definition: a server that finds an empty folder starts without its data. The folders of each image are in src/cli/model/systems, and the settings that choose a file in src/cli/model/settings.',
+    'By definition: a server that finds an empty folder starts without its data. Each system in src/systems lists the folders of its images, and the settings that choose a file.',
   judge: (change, remaining, diff) => [
     ...judgementsWithEffect(Effect.DATA_NOT_FOUND, change, remaining, diff),
     ...affectedDurableServers(change, diff).flatMap((servers) =>

@@ -8,6 +8,6 @@ export const DURABILITY: ChangeRule = {
   class: ChangeClass.DESTROYS_DATA,
   proves:
     'No failure loses data that it did not lose before: a server keeps the settings that write its data to the disk, no verdict of `survives` becomes `loses data`, and no added system loses its data at a restart.',
-  source: 'By definition: the next failure destroys the data. src/cli/model/settings names the manual of each system.',
+  source: 'By definition: the next failure destroys the data. Each system in src/systems names its manual.',
   judge: (change, remaining, diff) => judgementsWithEffect(Effect.DURABILITY_LOWERED, change, remaining, diff),
 };

@@ -8,7 +8,6 @@ export const START: ChangeRule = {
   class: ChangeClass.TWO_STEPS,
   proves:
     'A server can start with the data that it has: it keeps the settings with which the data was created, a user who owns its folder, and the node of its local volume.',
-  source:
-    'By definition: a server that refuses its data does not serve. src/cli/model/settings names the manual of each system.',
+  source: 'By definition: a server that refuses its data does not serve. Each system in src/systems names its manual.',
   judge: (change, remaining, diff) => judgementsWithEffect(Effect.START_REFUSED, change, remaining, diff),
 };

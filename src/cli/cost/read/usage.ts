@@ -288,6 +288,7 @@ interface Destination {
   readonly isDeployed: boolean;
 }
 
+/** Tells which environments are deployed to one cluster, so that their objects are counted once. */
 function destinationOf({ name, objects }: Environment): Destination {
   const owners = [...new Set(objects.map(ownerOf))];
   const clusters = owners.map((owner) => (owner ? clusterOfOwner(owner) : stagesIn(name)));

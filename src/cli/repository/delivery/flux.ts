@@ -243,6 +243,10 @@ const VARIABLE = /\$\$|\$\{([A-Za-z_]\w*)(?::?[=-]((?:[^{}]|\$\{\w+\})*))?\}/g;
 /** Texts that YAML writes in quotes or as a block. */
 const QUOTED = /\n|: | #|^[\s"'[{*&!|>%@`#]|[\s:]$/;
 
+/**
+ * Substitutes the variables of `postBuild`. A variable whose value is not in the repository stays as it is written.
+ * Source: https://github.com/fluxcd/pkg/blob/main/kustomize/kustomize_varsub.go
+ */
 function substituteVariables(object: KubeObject, variables: Variables): KubeObject {
   const isDisabled = [annotationOf(object, SUBSTITUTE_ANNOTATION), labelOf(object, SUBSTITUTE_ANNOTATION)].includes(
     'disabled',

@@ -222,6 +222,11 @@ function parseVersionedName(name: string): { stem: string; version: string } | u
   return numbers === undefined ? undefined : { stem, version: numbers.replace(/-/g, '.') };
 }
 
+/**
+ * Flink finds the state of an operator without a uid by its place in the job's graph, and in a chain of operators. So
+ * a setting that adds, removes or chains operators makes the state unreadable:
+ * https://nightlies.apache.org/flink/flink-docs-stable/docs/dev/table/config/
+ */
 const PLAN_SETTINGS = /^(table\.|pipeline\.(operator-chaining|auto-generate-uids))/;
 
 /** Settings of the planner that only change the parameters of operators, or what a client shows. */

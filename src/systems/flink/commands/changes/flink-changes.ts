@@ -21,7 +21,7 @@ import { judgeStore, ProcessorChange } from '../../../../workloads/stream/change
 import { savepointRecordName } from '../../identity';
 
 /*
- * Changes of the state of Flink jobs. release-changes.ts judges those that lead to a release, and operator/changes.ts
+ * Changes of the state of Flink jobs. release-changes.ts judges those that lead to a release, and ../operator.ts
  * the fields of a FlinkDeployment.
  */
 
@@ -89,7 +89,7 @@ function judgeNamedRun(before: DeclaredRun, after: DeclaredRun): ProcessorChange
   return { effect: Effect.STATE_REPLACED, path: ['release'], was: before.release, remedy };
 }
 
-/** The changes of an operator's job that its FlinkDeployment alone doesn't show. operator/changes.ts has the others. */
+/** The changes of an operator's job that its FlinkDeployment alone doesn't show. ../operator.ts has the others. */
 function operatorRunChanges(before: DeclaredRun, after: DeclaredRun): (ProcessorChange | undefined)[] {
   if (!after.keepsState) return [];
   if (after.release !== undefined) return releaseChanges(before, after);

@@ -51,7 +51,7 @@ export function findStateVersionProblem(from: string, to: string): string | unde
 }
 
 function judgeFlinkVersion(before: DeclaredRun, after: DeclaredRun): ProcessorChange | undefined {
-  // operator/changes.ts reports the field of a FlinkDeployment
+  // ../operator.ts reports the field of a FlinkDeployment
   if (before.version === undefined || after.version === undefined || (before.byOperator && after.byOperator)) {
     return undefined;
   }
