@@ -245,7 +245,7 @@ export function changesMarkdown(): string {
       'the version of the stored state, if it is raised separately from the binaries, such as the metadata version of Kafka',
     ),
     '',
-    'The label `app.kubernetes.io/name` selects the supported upgrade steps of a system (`src/catalogue/transitions.ts`).',
+    'The label `app.kubernetes.io/name` selects the supported upgrade steps of a system (`software` in its `SystemSupport`).',
     '',
     '## Enforce rules with admission policies',
     '',

@@ -47,6 +47,11 @@ function inCycles(graph: Map<string, string[]>): string[] {
   return [...left.keys()];
 }
 
+const CODE_OF_COMMANDS = /^(cli|support|catalogue|systems\/others|systems\/[^/]+\/commands)\//;
+
+/** The files of catalogue/ that programs use. */
+const LIBRARY_CATALOGUE = /^catalogue\/(index|operators|shared-user|vendored-operator)\.ts$/;
+
 const IMPORTS = [...importsOfFiles()].flatMap(([file, imported]) => imported.map((other) => [file, other]));
 
 test('the tree lists each folder of src/ once, and names their subfolders', () => {
@@ -85,15 +90,84 @@ test('no file imports itself through other files', () => {
   expect(inCycles(importsOfFiles())).toEqual([]);
 });
 
-test('the files of check have no cycle of types either', () => {
-  const ofCheck = [...importsOfFiles({ withTypes: true })].filter(([file]) => file.startsWith('cli/check/'));
-  expect(ofCheck.length).toBeGreaterThan(100);
-  expect(inCycles(new Map(ofCheck))).toEqual([]);
+test('the files of the commands have no cycle of types either', () => {
+  const ofCommands = [...importsOfFiles({ withTypes: true })].filter(([file]) => CODE_OF_COMMANDS.test(file));
+  expect(ofCommands.length).toBeGreaterThan(400);
+  expect(inCycles(new Map(ofCommands))).toEqual([]);
 });
 
 test('other commands use the model of systems, and not the command survives', () => {
   const users = IMPORTS.filter(([, other]) => other.startsWith('cli/survives/')).map(([file]) => file);
   expect(users.filter((file) => !file.startsWith('cli/survives/'))).toEqual([]);
+});
+
+test('the library imports nothing that only the commands need', () => {
+  const isOfCommands = (file: string) => CODE_OF_COMMANDS.test(file) && !LIBRARY_CATALOGUE.test(file);
+  expect(IMPORTS.filter(([file, other]) => !isOfCommands(file) && isOfCommands(other))).toEqual([]);
+});
+
+describe("a system's knowledge stays in its folder", () => {
+  test('only the list imports the systems for the commands', () => {
+    // systems/database-images.ts, with the names of images, is in no system's folder: the library reads it too.
+    const importers = IMPORTS.filter(
+      ([file, other]) => /^(cli|catalogue)\//.test(file) && /^systems\/.*\//.test(other),
+    );
+    expect([...new Set(importers.map(([file]) => file))].filter((file) => !LIBRARY_CATALOGUE.test(file))).toEqual([
+      'catalogue/systems.ts',
+    ]);
+  });
+
+  test('each system is in the list', () => {
+    const listed = importsOfFiles().get('catalogue/systems.ts')!;
+    const systems = [
+      ...foldersIn('src/systems').map((name) => `systems/${name}/`),
+      ...readdirSync(join(ROOT, 'src/systems/others')).map((name) => `systems/others/${name}`),
+    ];
+    expect(systems.filter((path) => !listed.some((file) => file.startsWith(path)))).toEqual([]);
+  });
+
+  /** The shared files of the commands that name a system in their code. None has a setting or a version. */
+  const EXCEPTIONS = [
+    // names that suggest data, also of systems that the commands don't know
+    'catalogue/data-kinds.ts',
+    'catalogue/data-names.ts',
+    'catalogue/data-risks.ts',
+    'catalogue/operator-charts.ts',
+    // the values of a stored format
+    'cli/cost/prices/price-file.ts',
+    // examples in help and hints, and the order of the help
+    'cli/cost/usage.ts',
+    'cli/decide/systems.ts',
+    'cli/decide/usage.ts',
+    'cli/images/usage.ts',
+    'cli/model/input.ts',
+    // single kinds, roles or names of Secrets
+    'cli/check/picture/rivals.ts',
+    'cli/cost/read/usage.ts',
+    'cli/model/read/created-secrets.ts',
+    'cli/model/read/group.ts',
+    'cli/status/missing.ts',
+    'cli/status/needs.ts',
+    'cli/status/resources.ts',
+    // the type of a stream's sources
+    'support/system-support.ts',
+  ];
+
+  test('only the known exceptions name a system outside of it', () => {
+    const name =
+      /postgres|cnpg|kafka|strimzi|valkey|\bredis|ssandra|\bflink|spark|mongo|rabbit|mysql|mariadb|elasticsearch|zookeeper|clickhouse|\betcd|minio|\bnats\b|pulsar|redpanda|cockroach|consul\b|\bvault/i;
+    // The rules of check cite systems as their sources. test/cli/check/rules.test.ts reads their code.
+    const shared = [...importsOfFiles().keys()].filter(
+      (file) => /^(cli|support|catalogue)\/(?!check\/rules\/|systems\.ts)/.test(file) && !LIBRARY_CATALOGUE.test(file),
+    );
+    const codeOf = (file: string) =>
+      readFileSync(join(ROOT, 'src', file), 'utf8').replace(/^\s*(\/\*|\*|\/\/).*/gm, '');
+    expect(shared.filter((file) => name.test(codeOf(file))).sort()).toEqual([...EXCEPTIONS].sort());
+  });
+});
+
+test('the page has at most 1,500 words', () => {
+  expect(PAGE.match(/\S+/g)!.length).toBeLessThanOrEqual(1500);
 });
 
 test('each file and folder that the page names exists', () => {

@@ -97,7 +97,7 @@ test('links to files and folders outside of the manual lead to the repository', 
 });
 
 test('double braces in a line of text are shown as they are written', async () => {
-  await open('architecture.md');
+  await open('design-decisions.md');
   expect(await page.locator('main code').allTextContents()).toContain('{{');
 });
 
