@@ -1,9 +1,12 @@
 import { readdirSync, readFileSync } from 'fs';
 import { join } from 'path';
+import { Size } from 'cdk8s';
 import { CASSANDRA, CLOUDNATIVE_PG, clusterWith, crash, entryOf, KAFKA, POSTGRES, statusOf, VALKEY } from './programs';
+import { DataCluster, DataStorage } from '../../../src';
 import { run } from '../../../src/cli/status/cli';
+import { LogEngineWithUsers } from '../../fixtures/log-engine';
 import { FakeCluster, hoursAgo } from '../cluster/fake-cluster';
-import { condition, installed, stored } from '../cluster/installed';
+import { condition, installed, manifestsOf, stored } from '../cluster/installed';
 import { apart, budget, deployment, NODE, statefulSet } from '../model/manifests';
 
 const ROOT = join(__dirname, '../../..');
@@ -39,6 +42,19 @@ test("another chart's system is compared with its manifests", async () => {
   expect(await statusOf(cluster)).toMatch(
     /at risk .*\n +serves, but would not survive the loss of a node, as its manifests would/,
   );
+});
+
+test("a user's engine is judged by its replication", async () => {
+  const storage = DataStorage.persistent(Size.gibibytes(1));
+  const journal = manifestsOf(
+    (chart) => new DataCluster(chart, 'journal', { engine: new LogEngineWithUsers(), replicas: 3, storage }),
+  );
+  const cluster = clusterWith(journal);
+  expect(await statusOf(cluster)).toMatch(/^journal +log[^\n]* healthy /m);
+  crash(cluster.find('Pod', 'journal-member-0'));
+  expect(await statusOf(cluster)).toMatch(/ at risk [^]*would not survive the loss of a node/);
+  crash(cluster.find('Pod', 'journal-member-1'));
+  expect(await statusOf(cluster)).toMatch(/^journal +log[^\n]* down /m);
 });
 
 test('members that all run in one zone break a declared guarantee', async () => {

@@ -284,6 +284,9 @@ test('Prometheus scrapes the port for monitoring', () => {
     ports: [{ port: 9000, protocol: 'TCP' }],
   });
   expect(() => log({ metrics: Metrics.ofSystem({ dashboard: true }) }, withPort)).toThrow('has no dashboard');
+  const ports = [{ name: 'other', containerPort: 9001, access: PortAccess.MONITORING }];
+  const twoNames: Change = (spec, request) => withKeeper({ ports })({ ...spec, ...withPort(spec, request) }, request);
+  expect(() => log({ metrics: Metrics.ofSystem() }, twoNames)).toThrow('the keeper pods have none');
 });
 
 test.each<[string, Change, string]>([
@@ -300,7 +303,8 @@ test.each<[string, Change, string]>([
   ['two quorums with one name', withKeeper({ replication: Replication.quorum('member') }), "the name 'member'"],
   ['certificates without TLS', () => ({ credentials: Credentials.CERTIFICATE, tlsPath: undefined }), 'tlsPath'],
   ['data without a volume', member({ dataPath: undefined }), 'no volume for their data'],
-  ['a relative file', server({ files: { 'log.conf': '' } }), "'/etc/log.conf'"],
+  ['a relative file', server({ files: { 'log.conf': '' } }), "'/log.conf'"],
+  ['a folder with a final slash', member({ dataPath: '/data/' }), "'/data'"],
   [
     'two texts in one file',
     member({ sidecars: [{ name: 'b', image: 'b:1', files: { '/etc/log/peers': '' } }] }),

@@ -13,6 +13,11 @@ export function headlessDnsName({ name, namespaceName }: OwningCluster, componen
   return `${name}-${component}.${namespaceName}.svc`;
 }
 
+/** The same name with that domain. */
+export function fullHeadlessName(owner: OwningCluster & { readonly site: SitePlan }, component: string): string {
+  return serviceDnsNames(headlessDnsName(owner, component), owner.site)[1];
+}
+
 /** The address of each member of a component: `events-broker-0.events-broker.orders.svc:9093`. */
 export function memberAddresses(
   owner: OwningCluster & { readonly site: SitePlan },

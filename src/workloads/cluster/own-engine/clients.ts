@@ -4,7 +4,6 @@ import { Description } from './own-engine';
 import { passwordFile } from './setup-job';
 import { refuse } from '../../../core/guarantees/message';
 import { Credentials } from '../../../core/plan';
-import { dnsName } from '../../../core/platform/network';
 import { resolveGrantees } from '../../grantees/grantees';
 import { ClientTarget } from '../clients/client-access';
 import {
@@ -38,12 +37,12 @@ export class OwnEngineClients {
     private readonly engine: Description,
     manageUsers: ManageUsers,
   ) {
-    const { plan, spec, passwords } = engine;
+    const { plan, spec, host, passwords } = engine;
     const { ports } = plan.components.find(({ name }) => name === plan.endpoints[0].component)!;
     const [port, ...morePorts] = plan.endpoints.map(
       (one) => ports.find(({ name }) => name === one.port)!.containerPort,
     );
-    this.address = { host: dnsName(plan.site, `${plan.name}.${plan.namespaceName}.svc`), port: String(port) };
+    this.address = { host, port: String(port) };
     this.hasTls = spec.tlsPath !== undefined;
     this.hasPasswords = spec.credentials === Credentials.PASSWORD;
     this.users = manageUsers({

@@ -1,8 +1,10 @@
+import { posix } from 'path';
 import { EnvFieldPaths, EnvValue, Handler, Probe } from 'cdk8s-plus-27';
 import { EngineContainer, EnginePort } from './engine-spec';
 import { refuse } from '../../../core/guarantees/message';
 import { ContainerPlan, FilePlan, ProbePlan, ResourcePlan, VariablePlan } from '../../../core/plan';
 import { MIB } from '../../../core/props/bytes';
+import { isMountPath } from '../../../core/props/mount-path';
 import { requestedCpuMillis, ResourceRequest, resolveResources } from '../../../core/props/resources';
 import { PlanRequest } from '../engine';
 
@@ -66,10 +68,7 @@ export function containerPlan(
 export function filePlans({ path }: PlanRequest, what: string, containers: EngineContainer[]): FilePlan[] {
   const contents = new Map<string, string>();
   for (const [file, content] of containers.flatMap(({ files = {} }) => Object.entries(files))) {
-    if (!/^(\/[^/]+)+$/.test(file)) {
-      const change = `write '/etc/${file.split('/').filter(Boolean).join('/')}'`;
-      refuse({ path, what: `${what}: files`, got: `'${file}'`, expected: 'the absolute path of a file', change });
-    }
+    checkEnginePath(path, `${what}: files`, file);
     if ((contents.get(file) ?? content) !== content) {
       const problem = `two containers have different texts in ${file}, but all containers of a pod see the same files`;
       refuse({ path, what: `${what}: files`, problem, change: 'give one of them another path' });
@@ -81,6 +80,14 @@ export function filePlans({ path }: PlanRequest, what: string, containers: Engin
     path: file,
     content,
   }));
+}
+
+/** @throws if nothing can be mounted at a path of the spec */
+export function checkEnginePath(path: string, what: string, given: string): void {
+  if (isMountPath(given)) return;
+  const normalized = posix.resolve('/', given);
+  const change = `write '${isMountPath(normalized) ? normalized : '/data'}'`;
+  refuse({ path, what, got: `'${given}'`, expected: 'an absolute path without a final slash', change });
 }
 
 /** @throws if the container has one of these fields */

@@ -4,7 +4,7 @@ import { dnsName } from '../../../core/platform/network';
 import { partName } from '../../../render/builtin/names';
 import { passwordSecretName, STANDARD_KEYS } from '../clients/credentials';
 import { PlanRequest } from '../engine';
-import { headlessDnsName } from '../members/addresses';
+import { fullHeadlessName } from '../members/addresses';
 
 /**
  * A user that an engine's `setupJob` must create.
@@ -78,7 +78,7 @@ export class EngineRequest {
    * @param podName one of `podNames()`, or `$(POD_NAME)` for the pod itself
    */
   public podHost(statefulSet: string, podName: string): string {
-    return `${podName}.${headlessDnsName(this, statefulSet)}.${this.declared.site.clusterDomain ?? 'cluster.local'}`;
+    return `${podName}.${fullHeadlessName(this.declared, statefulSet)}`;
   }
 
   /**

@@ -56,7 +56,7 @@ export interface EngineSpec {
    */
   readonly clientEnv?: Record<string, string>;
   /**
-   * The path that Prometheus requests at the first port with `PortAccess.MONITORING`.
+   * The path that Prometheus requests. It scrapes the first port with `PortAccess.MONITORING`, and those with its name.
    * @default '/metrics'
    */
   readonly metricsPath?: string;

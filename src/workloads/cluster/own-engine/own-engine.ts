@@ -21,6 +21,8 @@ export interface Description {
   readonly spec: EngineSpec;
   /** The plan of the servers. */
   readonly plan: WorkloadPlan;
+  /** The DNS name of the Service for clients. */
+  readonly host: string;
   /** The names of the generated passwords, sorted. */
   readonly passwords: string[];
   readonly setupTask?: TaskPlan;
@@ -37,16 +39,21 @@ export function describeEngine(
     refuse({ path, what: 'operator', problem: 'your own engine runs on built-in objects', change: 'remove operator' });
   }
   const passwords = new Set<string>();
-  const spec = engine.describe(EngineRequest._of(request, clients, passwords));
+  const engineRequest = EngineRequest._of(request, clients, passwords);
+  const spec = engine.describe(engineRequest);
   checkTypes(path, spec);
-  const formatDeclaration = (name: string) => `generatedPassword('${name}')`;
-  for (const name of passwords)
-    checkUserName(path, name, [], { what: 'engine', got: 'the password ', formatDeclaration });
+  const origin = {
+    what: 'engine',
+    got: 'the password ',
+    formatDeclaration: (name: string) => `generatedPassword('${name}')`,
+  };
+  for (const name of passwords) checkUserName(path, name, [], origin);
   const plan = serversPlan(request, spec);
   const { setupJob } = spec;
   return {
     spec,
     plan,
+    host: engineRequest.host,
     passwords: [...passwords].sort(),
     setupTask: setupJob && setupTask(request, plan, { ...spec, setupJob }, clients),
   };

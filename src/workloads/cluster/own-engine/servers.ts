@@ -1,5 +1,12 @@
 import { Duration } from 'cdk8s';
-import { containerPlan, filePlans, LONG_RUNNING_FIELDS, refuseFields, SERVER_RESOURCES } from './containers';
+import {
+  checkEnginePath,
+  containerPlan,
+  filePlans,
+  LONG_RUNNING_FIELDS,
+  refuseFields,
+  SERVER_RESOURCES,
+} from './containers';
 import { EngineContainer, EngineSpec, EngineStatefulSet, PortAccess } from './engine-spec';
 import { refuse } from '../../../core/guarantees/message';
 import {
@@ -20,7 +27,7 @@ import { imageName, IMAGES } from '../../../core/props/known-images';
 import { serviceDnsNames } from '../../../render/builtin/names';
 import { clusterCertificate, tlsSecretName } from '../clients/credentials';
 import { PlanRequest } from '../engine';
-import { headlessDnsName } from '../members/addresses';
+import { fullHeadlessName } from '../members/addresses';
 import { dataVolume } from '../members/data-volume';
 import { memberPlacement } from '../members/placement';
 
@@ -87,10 +94,14 @@ function checkSpec({ path, storage }: PlanRequest, spec: EngineSpec, groups: Gro
     const problem = 'clients can only log in with certificates over TLS';
     refuse({ path, what: 'engine: credentials', problem, change: "write tlsPath: '/tls'" });
   }
-  statefulSets.forEach(({ name, dataPath, storageSize }, at) => {
+  if (spec.tlsPath !== undefined) checkEnginePath(path, 'engine: tlsPath', spec.tlsPath);
+  statefulSets.forEach(({ name, dataPath, emptyDirs = [], storageSize }, at) => {
+    const what = `engine: statefulSets[${at}]`;
+    for (const folder of emptyDirs) checkEnginePath(path, `${what}.emptyDirs`, folder);
+    if (dataPath !== undefined) checkEnginePath(path, `${what}.dataPath`, dataPath);
     if (dataPath !== undefined || !(groups[at].holdsState || storageSize)) return;
     const problem = `the ${name} pods have no volume for their data`;
-    refuse({ path, what: `engine: statefulSets[${at}]`, problem, change: "write dataPath: '/data'" });
+    refuse({ path, what, problem, change: "write dataPath: '/data'" });
   });
   if (storage.persistent && statefulSets.every(({ dataPath }) => dataPath === undefined)) {
     const change = 'write storage: DataStorage.ephemeral(Size.mebibytes(1))';
@@ -190,12 +201,11 @@ function endpoints({ credentials, tlsPath }: EngineSpec, set: EngineStatefulSet)
 
 function certificate(request: PlanRequest, spec: EngineSpec, set: EngineStatefulSet, serves: boolean): CertificatePlan {
   const { name, namespaceName, site } = request;
-  const [, pods] = serviceDnsNames(headlessDnsName(request, set.name), site);
   const service = serves ? serviceDnsNames(`${name}.${namespaceName}.svc`, site).reverse() : [];
   // The library can't know whether the servers compare the subjects of their clients and peers.
   const isLogin = spec.credentials === Credentials.CERTIFICATE || portsWith(PortAccess.PEERS, set).length > 0;
   return {
-    ...clusterCertificate(request, set.name, [`*.${pods}`, ...service]),
+    ...clusterCertificate(request, set.name, [`*.${fullHeadlessName(request, set.name)}`, ...service]),
     // the names of clients have no dot
     commonName: `${name}.${set.name}`,
     ...(isLogin && { logsInAs: 'a client or a peer of the servers', acceptsAnySubject: true }),
@@ -209,6 +219,14 @@ function monitoring({ path, metrics }: PlanRequest, spec: EngineSpec): Monitorin
   if (image !== undefined || dashboard || runbooks !== undefined) {
     const problem = 'your engine serves its metrics itself, and has no dashboard and no alerts';
     refuse({ path, what: 'metrics', problem, change: 'write Metrics.ofSystem() without dashboard and runbooks' });
+  }
+  const unscraped = spec.statefulSets.find((set) => {
+    const names = portsWith(PortAccess.MONITORING, set).map(({ name }) => name);
+    return names.length > 0 && !names.includes(port.name);
+  });
+  if (unscraped) {
+    const problem = `Prometheus scrapes only the ports named ${port.name}, and the ${unscraped.name} pods have none`;
+    refuse({ path, what: 'engine: statefulSets', problem, change: `give their port for monitoring that name` });
   }
   return { port: port.name, path: spec.metricsPath, collectorNamespace, scrape, alerts: [] };
 }

@@ -1,4 +1,6 @@
 import { Sandbox } from './sandbox';
+import { jobReplacementStep } from '../../../../src/render/builtin/tasks/replace-jobs';
+import { plan } from '../../../core/guarantees/plans';
 
 const [A, B, C] = ['a', 'b', 'c'].map((digit) => `events-sync-${digit.repeat(10)}`);
 
@@ -13,11 +15,11 @@ beforeEach(() => {
 });
 afterEach(() => pod.remove());
 
-/** Runs the Job `own` with a stand-in for openssl and the API server. `current`: the Job that was applied last. */
-function run(own: string, current: string, jobs: string[], status = 200) {
+/** Creates a program that answers like the API server. `current`: the Job that was applied last. */
+function standIn(program: string, current: string, jobs: string[], status = 200): void {
   pod.write('current', current);
   pod.write('jobs', JSON.stringify({ items: jobs.map((name) => ({ metadata: { name } })) }));
-  pod.command('bin/openssl', {
+  pod.command(`bin/${program}`, {
     run: `
       read -r method path _
       printf 'HTTP/1.0 ${status} Status\\r\\n\\r\\n'
@@ -27,6 +29,10 @@ function run(own: string, current: string, jobs: string[], status = 200) {
         'DELETE '*?propagationPolicy=Background) path=\${path##*/}; echo "\${path%\\?*}" >>'${pod.path('deleted')}' ;;
       esac`,
   });
+}
+
+function run(own: string, current: string, jobs: string[], status = 200) {
+  standIn('openssl', current, jobs, status);
   const outcome = pod.runBeside(['render/builtin/scripts'], 'tasks.sh', { CURRENT_TASK: own }, ['topics']);
   return { ...outcome, deleted: pod.read('deleted').split('\n').filter(Boolean) };
 }
@@ -55,4 +61,17 @@ test('the tasks run with a warning if the API server refuses', () => {
     deleted: [],
     out: expect.stringMatching(/created[^]*warning: the Jobs of other|warning: the Jobs of other[^]*created/),
   });
+});
+
+test.each([
+  ['lets the newest Job start', B, { code: 0, deleted: `${A}\n` }],
+  ["keeps a reverted Job from running the engine's command", A, { code: 1, deleted: `${B}\n` }],
+])("the init container of an engine's setup Job %s", (_, current, outcome) => {
+  // `timeout` starts the shell that would open the connection.
+  standIn('timeout', current, [A, B]);
+  const { files, initCommand } = jobReplacementStep(plan(), 'sync');
+  for (const { name, content } of files) pod.write(`files/${name}`, content);
+  pod.write('init.sh', initCommand![2].replace('/etc/task/files', pod.path('files')));
+  const { code } = pod.runFile('init.sh', { CURRENT_TASK: B });
+  expect({ code, deleted: pod.read('deleted') }).toEqual(outcome);
 });
