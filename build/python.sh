@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Builds the wheel with the command in docs/install.md, installs it, and checks that Python programs write the same bytes as the same
-# programs in TypeScript: the quickstart, the guide's first program, the shop, and one that implements a data engine. Then it tries the first programs of a new user.
+# programs in TypeScript: the quickstart, the guide's first program, the shop, and one that implements a data engine. Then it tries the first programs of a new user, and the fixes in errors.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 export JSII_SILENCE_WARNING_END_OF_LIFE_NODE_VERSION=20
@@ -63,3 +63,4 @@ sed -i "s/^    PostgresVersion,/& Risk, Rule,/; s/executors=replicas,/& accepted
 same_bytes baseline-shop "$work/upgraded/shop-python/main.py" "$work/upgraded/shop/main.ts"
 
 "$venv/bin/python" test/python/first_runs.py
+"$venv/bin/python" test/python/printed_fixes.py

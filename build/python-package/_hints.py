@@ -1,23 +1,22 @@
-"""Gives Python programs the library's check of props. complete.py puts this module into the package.
+"""Gives Python programs the library's errors. complete.py puts this module into the package.
 
 Python refuses a missing, misspelled or mistyped argument before the library sees it, one at a time. The library lists all mistakes at once, and
-writes a declaration that works.
+writes a declaration that works. It writes its code in Python itself: see src/core/guarantees/python.ts.
 """
 
 import functools
 import inspect
 import keyword
+import os
 import re
+import types
 
+import cdk8s
 from jsii.errors import JSIIError
 
-DECLARATION = re.compile(r"^import \{.*^\}\);$", re.MULTILINE | re.DOTALL)
-IMPORT = re.compile(r"import \{ (.*) \} from '(.*)';")
-TOKEN = re.compile(r"""'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*"| ?/\*.*?\*/|\w+: |\.[a-z]\w*|new |const |\w+|\{ ?| ?\}|.""")
-WORDS = {"new ": "", "const ": "", ";": "", "true": "True", "false": "False"}
-
-# The forms of an object: the last argument of a call, and a nested struct.
-KEYWORDS, STRUCT = "keywords", "struct"
+# While this variable is set, jsii sends Python's stack with each call, in which the library finds the user's line.
+SEND_STACK = "JSII_HOST_STACK_TRACES"
+SYNTHESIS = {cdk8s.App: ["synth", "synth_yaml"], cdk8s.Chart: ["to_json"], cdk8s.Testing: ["synth"]}
 
 
 def python_name(name):
@@ -25,73 +24,55 @@ def python_name(name):
     return f"{snake_case}_" if keyword.iskeyword(snake_case) else snake_case
 
 
-def translate_token(token, brackets):
-    """`brackets` has the open brackets and objects, and is updated."""
-    if token.strip() == "{":
-        brackets.append(KEYWORDS if brackets[-1] == "(" else STRUCT)
-        return "" if brackets[-1] == KEYWORDS else "{"
-    if token.strip() == "}":
-        return "" if brackets.pop() == KEYWORDS else "}"
-    if token in ("(", "["):
-        brackets.append(token)
-    elif token in (")", "]"):
-        brackets.pop()
-    elif token.endswith(": "):
-        name = python_name(token[:-2])
-        return f"{name}=" if brackets[-1] == KEYWORDS else f"'{name}': "
-    elif token.startswith("."):
-        return "." + python_name(token[1:])
-    return WORDS.get(token, token)
+def show_as_mistake(error, message):
+    """Removes the stack of JavaScript and the frames so far. A bare `raise` adds none for its own function."""
+    error.args = (message,)
+    error.__cause__ = error.__traceback__ = None
 
 
-def is_comment(token):
-    return token.lstrip().startswith("/*")
+def explain_type_error(function, explain, args, props):
+    _, *parameters = (each.name for each in inspect.signature(function).parameters.values() if each.kind == each.POSITIONAL_OR_KEYWORD)
+    leading = [*args, *(props.pop(name, None) for name in parameters[len(args) :])]
+    try:
+        return explain(leading, props)
+    except (JSIIError, TypeError):  # jsii can't pass the value, so Python's own error stays
+        return None
 
 
-def translate_line(line, brackets):
-    imported = IMPORT.fullmatch(line)
-    if imported:
-        return f"from {imported[2].replace('-', '_')} import {imported[1]}"
-    tokens = TOKEN.findall(line.strip())
-    comments = [f"# {token.strip(' /*')}" for token in tokens if is_comment(token)]
-    code = "".join(translate_token(token, brackets) for token in tokens if not is_comment(token))
-    indent = "    " if line.startswith(" ") else ""
-    return indent + "  ".join(filter(None, [code.strip(), *comments]))
-
-
-def in_python(message):
-    """Translates the declaration at the end of a message. It has only calls, objects, lists and constants."""
-
-    def translate(declaration):
-        brackets = []
-        return "\n".join(translate_line(line, brackets) for line in declaration[0].splitlines())
-
-    return DECLARATION.sub(translate, message)
-
-
-def with_hints(function, explain):
+def with_hints(function, explain=None):
     """`explain` takes the arguments of a call that Python has refused, and returns the library's error or None."""
 
     @functools.wraps(function)
     def call(receiver, /, *args, **props):
+        sets_variable = SEND_STACK not in os.environ
+        if sets_variable:
+            os.environ[SEND_STACK] = "1"
         try:
             return function(receiver, *args, **props)
-        except RuntimeError as error:  # from the library
-            if not DECLARATION.search(str(error)):
-                raise
-            raise RuntimeError(in_python(str(error))) from None
+        except RuntimeError as error:
+            if "\n  fix: " in str(error):  # only a user's mistake has one
+                show_as_mistake(error, str(error).removeprefix("Error: "))
+            raise
         except TypeError as error:
-            _, *parameters = (each.name for each in inspect.signature(function).parameters.values() if each.kind == each.POSITIONAL_OR_KEYWORD)
-            leading = [*args, *(props.pop(name, None) for name in parameters[len(args) :])]
-            try:
-                message = explain(leading, props)
-            except (JSIIError, TypeError):  # jsii can't pass the value, so Python's own error stays
-                message = None
-            if message is None:
-                raise
-            raise TypeError(in_python(message)) from error
+            message = explain and explain_type_error(function, explain, args, props)
+            if message:
+                show_as_mistake(error, message)
+            raise
+        finally:
+            if sets_variable:
+                os.environ.pop(SEND_STACK, None)
 
     return call
+
+
+def wrap_member(owner, name, explain=None):
+    member = vars(owner)[name]
+    if isinstance(member, classmethod):
+        setattr(owner, name, classmethod(with_hints(member.__func__, explain)))
+    elif isinstance(member, property):
+        setattr(owner, name, member.getter(with_hints(member.fget)))
+    else:
+        setattr(owner, name, with_hints(member, explain))
 
 
 def with_struct_items(initializer, item_classes):
@@ -111,20 +92,18 @@ def with_struct_items(initializer, item_classes):
 
 
 def add_hints(package, item_types):
-    """Wraps the constructors and methods of the package. `item_types` has the props that are lists of structs, by struct."""
+    """Wraps the members of the package, and the synthesis of cdk8s. `item_types` has the props that are lists of structs, by struct."""
     error_of = package["UntypedCall"].error_of
 
     def wrap_calls(type_name, owner):
-        def wrap(function, method):
-            return with_hints(function, lambda args, props: error_of(type_name, args, props, method))
-
         for name, member in list(vars(owner).items()):
-            if name == "__init__":
-                setattr(owner, name, wrap(member, None))
-            elif isinstance(member, classmethod):
-                setattr(owner, name, classmethod(wrap(member.__func__, member.__jsii_name__)))
-            elif inspect.isfunction(member) and hasattr(member, "__jsii_name__"):
-                setattr(owner, name, wrap(member, member.__jsii_name__))
+            method = getattr(getattr(member, "__func__", None) or getattr(member, "fget", member), "__jsii_name__", None)
+            if name == "__init__" or (method and isinstance(member, (classmethod, property, types.FunctionType))):
+                wrap_member(owner, name, functools.partial(error_of, type_name, method=method))
+
+    for owner, names in SYNTHESIS.items():
+        for name in names:
+            wrap_member(owner, name)
 
     for type_name, props in item_types.items():
         struct = package[type_name]

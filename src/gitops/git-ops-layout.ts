@@ -14,6 +14,7 @@ import { refuse, warn } from '../core/guarantees/message';
 import { PlainObject } from '../core/manifests/write/plain-object';
 import { addUniqueNameValidation } from '../render/unique-names';
 import { markDeployedSeparately } from '../workloads/grantees/granted-hook';
+import { addValidation } from '../core/guarantees/validation';
 
 /**
  * Properties of a `GitOpsLayout`. At least one chart is required.
@@ -55,8 +56,6 @@ export interface GitOpsLayoutProps {
 
 /** The layout and stage of each chart. */
 const stageByChart = new WeakMap<IConstruct, string>();
-/** Charts without a layout that a warning was printed for. */
-const warnedCharts = new WeakSet<IConstruct>();
 /** All layouts. `instanceof` can't be used, because every chart counts as an instance of every chart class. */
 const layouts = new WeakSet<IConstruct>();
 
@@ -105,7 +104,7 @@ export class GitOpsLayout extends Chart {
     }));
     this.addMissingObjects(adapter.objects(this.deployedCharts));
     addUniqueNameValidation(this);
-    this.node.addValidation({ validate: () => this.finalizeAndValidate() });
+    addValidation(this, () => this.finalizeAndValidate());
   }
 
   private addMissingObjects(objects: Record<string, ApiObjectProps>): void {
@@ -183,24 +182,20 @@ export class GitOpsLayout extends Chart {
         errors: validateLayout(this, this.stagedCharts, this.existingNamespaces),
       };
     }
-    // cdk8s adds the path
-    return this.lastValidation.errors.map((error) => error.replace(`${this.node.path}: `, ''));
+    return this.lastValidation.errors;
   }
 }
 
 /** Warns about charts that no layout deploys. This can be intended. */
 function warnOfUndeployedCharts(root: IConstruct): void {
-  for (const chart of root.node
-    .findAll()
-    .filter(
-      (node) => Chart.isChart(node) && !stageByChart.has(node) && !layouts.has(node) && !warnedCharts.has(node),
-    )) {
-    warnedCharts.add(chart);
-    warn(
-      'gitops/undeployed-chart',
-      `${chart.node.path}: the chart is in no layout, so it is not deployed. ` +
-        'Add it to definitions, operators or workloads of a layout.',
-    );
+  for (const chart of root.node.findAll()) {
+    if (!Chart.isChart(chart) || stageByChart.has(chart) || layouts.has(chart)) continue;
+    warn('gitops/undeployed-chart', {
+      path: chart.node.path,
+      what: 'layout',
+      problem: 'the chart is in no layout, so it is not deployed',
+      change: 'add it to definitions, operators or workloads of a layout',
+    });
   }
 }
 

@@ -17,6 +17,7 @@ import { PlainObject } from '../core/manifests/write/plain-object';
 import { ObjectStoreRequest, WorkloadPlan } from '../core/plan';
 import { withResolvedTokens } from '../core/props/resolve-tokens';
 import { storeUrl } from '../core/store/variables';
+import { addValidation } from '../core/guarantees/validation';
 
 /** The size of a part as JSON. A client-side `kubectl apply` copies it into an annotation of at most 256 KiB. */
 const MAX_PART_BYTES = 192 * 1024;
@@ -66,12 +67,9 @@ export function addAccessRecord(
       data: lazy(() => (parts ?? formatParts())[index]),
     } satisfies k8s.ConfigMap);
   };
-  addPart().node.addValidation({
-    validate: () => {
-      parts = formatParts();
-      while (objectCount < parts.length) addPart();
-      return [];
-    },
+  addValidation(addPart(), () => {
+    parts = formatParts();
+    while (objectCount < parts.length) addPart();
   });
 }
 

@@ -67,7 +67,7 @@ function ephemeralStorageWarnings(
         {
           what: `ephemeral storage of ${name}`,
           problem: `the pods request ${inWords(requestedBytes)}, and the platform rejects more than ${inWords(admission.maxEphemeralStorageBytes)}`,
-          change: `declare less, keep the data on a persistent volume, or select larger machines with '${COMPUTE_CLASS}' in pods.nodeSelector`,
+          change: `declare less, or keep the data on a persistent volume, or select larger machines with '${COMPUTE_CLASS}' in pods.nodeSelector`,
         },
       ];
 }

@@ -36,7 +36,6 @@ export function checkNeighbours(
   scope: IConstruct,
   { components, namespaceName }: WorkloadPlan,
   { podCreator }: Renderer,
-  report: typeof warn,
 ): void {
   const deletingComponent = components.find(({ permissions = [] }) =>
     permissions.some(
@@ -55,6 +54,6 @@ export function checkNeighbours(
     problem: `its ${deleter} may delete any pod and mount any Secret in ${namespaceName}, including those of ${others.map(({ node }) => node.path).join(', ')}, because Kubernetes can't limit these RBAC permissions to its own pods`,
     change: 'move it to a chart with another namespace, and write secretSync on the clusters that it uses',
   };
-  if (others.every((other) => developmentClusters.has(other))) report('namespace/pod-deletion', problem);
+  if (others.every((other) => developmentClusters.has(other))) warn('namespace/pod-deletion', problem);
   else refuseUnlessAccepted(Rule.SECURITY_LEAST_PRIVILEGE, 'namespace', problem);
 }

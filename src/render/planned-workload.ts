@@ -14,7 +14,7 @@ import { Naming, addUniqueNameValidation } from './unique-names';
 import { unmountedVolumeWarnings } from './volume-references';
 import { WrittenObjects } from './written-objects';
 import { Declaration, fixedDeclaration, remainingConflicts } from '../core/guarantees/declaration';
-import { createWarnOnce, Problem } from '../core/guarantees/message';
+import { Problem, warn } from '../core/guarantees/message';
 import { ObjectEdit, verifyPlan } from '../core/guarantees/verify';
 import { WarningId } from '../core/guarantees/warning-ids';
 import { cachedWhileReading, withReadCache } from '../core/manifests/write/read-cache';
@@ -32,6 +32,7 @@ import {
 } from '../core/plan';
 import { withoutUndefined } from '../core/plan/absent';
 import { withResolvedTokens } from '../core/props/resolve-tokens';
+import { addValidation } from '../core/guarantees/validation';
 
 const workloadsByConstruct = new WeakMap<IConstruct, PlannedWorkload>();
 
@@ -53,7 +54,6 @@ export class PlannedWorkload {
   private readonly contents: (() => ContentPlan)[] = [];
   private readonly principals: (() => PrincipalPlan)[] = [];
   private readonly conflicts: ConflictPlan[] = [];
-  private readonly warnOnce = createWarnOnce();
   /** Whether `changeTogether` is running. */
   private collectsChanges = false;
   private cachedValidation?: { readonly state: string; readonly errors: string[] };
@@ -76,7 +76,7 @@ export class PlannedWorkload {
     secretRegister(scope).addLate(() => this.createdSecrets());
     registerDataSystem(scope, base);
     workloadsByConstruct.set(scope, this);
-    scope.node.addValidation({ validate: () => withReadCache(() => this.validateCached()) });
+    addValidation(scope, () => withReadCache(() => this.validateCached()));
   }
 
   /** The components, including later mounts and variables. */
@@ -236,8 +236,8 @@ export class PlannedWorkload {
    * changes.
    */
   private validateCached(): string[] {
-    checkNeighbours(this.scope, this.basePlan, this.renderer, this.warnOnce);
-    const objectEdits = this.written.judge(this.scope.node.path, this.warnOnce);
+    checkNeighbours(this.scope, this.basePlan, this.renderer);
+    const objectEdits = this.written.judge(this.scope.node.path);
     const state = [
       this.conflicts.length,
       this.contents.length,
@@ -274,10 +274,12 @@ export class PlannedWorkload {
     this.warnOfEach('pods/unmounted-volume', unmountedVolumeWarnings(path, unpatchedPods));
     this.warnOfEach('risk/unused', ruleWarnings);
     if (plan.unproven !== undefined) {
-      this.warnOnce(
-        'version/untested',
-        `${path}: version: ${plan.unproven} is not covered by this library's tests. Test it before you use it in production.`,
-      );
+      warn('version/untested', {
+        path,
+        what: 'version',
+        problem: `${plan.unproven} is not covered by this library's tests`,
+        change: 'test it before you use it in production',
+      });
     }
     this.warnOfEach('platform/rejected-pods', admissionWarnings(plan));
     this.warnOfEach('memory/request-below-limit', memoryEvictionWarnings(plan));
@@ -286,13 +288,12 @@ export class PlannedWorkload {
     const patchedNames = this.rendering.patchedObjects.map(({ kind, name }) => `${kind} ${name}`).join(', ');
     const patchErrors = patchedVerdict.errors
       .filter((error) => !planVerdict.errors.includes(error))
-      .map((error) => `${error} (after the patch of ${patchedNames})`);
-    // cdk8s adds the path
-    return [...planVerdict.errors, ...patchErrors, ...sizes.errors].map((error) => error.replace(`${path}: `, ''));
+      .map((error) => error.replace(/( \[\S+\])?\n/, (end) => ` (after the patch of ${patchedNames})${end}`));
+    return [...planVerdict.errors, ...patchErrors, ...sizes.errors];
   }
 
   private warnOfEach(id: WarningId, warnings: (string | Omit<Problem, 'path'>)[]): void {
     const { path } = this.scope.node;
-    for (const warning of warnings) this.warnOnce(id, typeof warning === 'string' ? warning : { path, ...warning });
+    for (const warning of warnings) warn(id, typeof warning === 'string' ? warning : { path, ...warning });
   }
 }

@@ -1,11 +1,11 @@
-import { refuse, createWarnOnce } from '../core/guarantees/message';
+import { refuse, warn } from '../core/guarantees/message';
 import { refuseUnlessAccepted } from '../core/guarantees/named-violations';
 import { Rule } from '../core/guarantees/rule';
 import type * as k8s from '../core/manifests/k8s';
 import { ComponentPlan, CloudIdentity, PodOptions, SitePlan, WorkloadPlan } from '../core/plan';
 import { affinityPermits, findSelectedValues } from '../core/plan/node-labels';
 import { AZURE_CLIENT_ID, AZURE_POD_LABELS } from '../core/platform/azure-identity';
-import { MINOR_WITH_NATIVE_SIDECARS, suggestDeclaringVersion } from '../core/platform/kubernetes-version';
+import { describeVersionGap, hasKubernetes, MINOR_WITH_NATIVE_SIDECARS } from '../core/platform/kubernetes-version';
 import { isBelowFolder } from '../core/props/mount-path';
 import { isNativeSidecar } from '../core/props/pod-spec';
 
@@ -14,19 +14,16 @@ import { isNativeSidecar } from '../core/props/pod-spec';
  * to operators.
  */
 
-type Warn = ReturnType<typeof createWarnOnce>;
-
 /** Returns the plan with the user's cloud identity. @throws if the pods would be invalid */
 export function withPodOptions(path: string, plan: WorkloadPlan): WorkloadPlan {
-  const warn = createWarnOnce();
   const components = plan.components.map((component) => {
     const { pod } = component;
     if (pod === undefined) return component;
     checkPodOnSite(path, plan.site, pod);
     checkDataIsNotHidden(path, component);
-    warnOfStoreIdentity(path, component, warn);
+    warnOfStoreIdentity(path, component);
     if (pod.cloudIdentity === undefined) return component;
-    warnOfOtherCloud(path, plan.site, pod.cloudIdentity, warn);
+    warnOfOtherCloud(path, plan.site, pod.cloudIdentity);
     return { ...component, identity: mergeIdentities(path, pod.cloudIdentity, component.identity) };
   });
   return { ...plan, components };
@@ -40,13 +37,12 @@ export function checkPodOnSite(path: string, site: SitePlan, pod: PodOptions): v
   checkSidecarsAreRegular(path, pod);
   checkSomeNodeMatches(path, site, pod);
   const native = pod.addedInitContainers?.find(isNativeSidecar);
-  if (native && site.kubernetesMinor < MINOR_WITH_NATIVE_SIDECARS) {
+  if (native && !hasKubernetes(site, MINOR_WITH_NATIVE_SIDECARS)) {
     refuse({
       path,
       what: `native sidecar ${native.name}`,
-      got: `Kubernetes 1.${site.kubernetesMinor}`,
       expected: `1.${MINOR_WITH_NATIVE_SIDECARS} or later`,
-      change: suggestDeclaringVersion(site.kubernetesMinor),
+      ...describeVersionGap(site.kubernetesMinor),
     });
   }
   const volumes = (pod.addedVolumes ?? []).map(({ name }) => name);
@@ -83,7 +79,7 @@ function checkDataIsNotHidden(path: string, { volumes = [], pod }: ComponentPlan
   }
 }
 
-function warnOfStoreIdentity(path: string, { identity, pod }: ComponentPlan, warn: Warn): void {
+function warnOfStoreIdentity(path: string, { identity, pod }: ComponentPlan): void {
   if (pod?.existingServiceAccount === undefined || identity?.annotations === undefined) return;
   const annotations = Object.entries(identity.annotations).map((annotation) => annotation.join('='));
   warn('identity/account-not-annotated', {
@@ -94,7 +90,7 @@ function warnOfStoreIdentity(path: string, { identity, pod }: ComponentPlan, war
   });
 }
 
-function warnOfOtherCloud(path: string, site: SitePlan, { annotations = {} }: CloudIdentity, warn: Warn): void {
+function warnOfOtherCloud(path: string, site: SitePlan, { annotations = {} }: CloudIdentity): void {
   const platformKeys = site.identityAnnotations ?? [];
   if (platformKeys.length === 0 || platformKeys.some((key) => key in annotations)) return;
   warn('identity/other-cloud', {

@@ -7,6 +7,7 @@ import type * as k8s from '../core/manifests/k8s';
 import type { PlannedObject } from '../core/manifests/write/planned-object';
 import { enableSafeYamlQuoting } from '../core/manifests/write/yaml-quoting';
 import { Platform } from '../core/platform/platform';
+import { addValidation } from '../core/guarantees/validation';
 
 /** The declaration from which the names of a workload's objects follow, for messages. */
 export interface Naming {
@@ -58,13 +59,11 @@ export function addUniqueNameValidation(scope: IConstruct, naming?: Naming): voi
     namings.set(scope, naming);
     errorCache.delete(root);
     // cdk8s validates the app before its workloads, so they need not count its objects again
-    scope.node.addValidation({
-      validate: () => (errorCache.get(root)?.errors ?? cachedCollisionErrors(root)).get(scope) ?? [],
-    });
+    addValidation(scope, () => (errorCache.get(root)?.errors ?? cachedCollisionErrors(root)).get(scope) ?? []);
   }
   if (validatedApps.has(root)) return;
   validatedApps.add(root);
-  root.node.addValidation({ validate: () => cachedCollisionErrors(root).get(root) ?? [] });
+  addValidation(root, () => cachedCollisionErrors(root).get(root) ?? []);
 }
 
 /**
@@ -106,8 +105,8 @@ function findCollisionErrors(root: IConstruct): ErrorsByConstruct {
     if (first) {
       const collision = { first, second: node, name };
       const owner = findOwningWorkload(node);
-      // cdk8s adds the path, except for the app, which has none
-      if (owner) addError(owner, describeWorkloadCollision(owner, collision));
+      if (owner)
+        addError(owner, formatMessage({ path: owner.node.path, ...describeWorkloadCollision(owner, collision) }));
       else addError(root, formatMessage({ path: node.node.path, ...duplicateNameComplaint(collision) }));
     } else {
       seen.set(key, node);
@@ -124,8 +123,7 @@ function findCollisionErrors(root: IConstruct): ErrorsByConstruct {
     addError(root, formatMessage({ path: owner.node.path, ...complaint }));
   }
   for (const { owner, complaint } of ports.complaints()) {
-    if (namings.has(owner)) addError(owner, messageWithoutPath(complaint));
-    else addError(root, formatMessage({ path: owner.node.path, ...complaint }));
+    addError(namings.has(owner) ? owner : root, formatMessage({ path: owner.node.path, ...complaint }));
   }
   return errors;
 }
@@ -215,7 +213,7 @@ function findOwningWorkload({ node }: IConstruct): IConstruct | undefined {
  * Returns the error for an object of a workload. If two workloads have the same name, all their objects conflict and
  * get the same text, so it is reported once.
  */
-function describeWorkloadCollision(owner: IConstruct, collision: NameCollision): string {
+function describeWorkloadCollision(owner: IConstruct, collision: NameCollision): Omit<InvalidValue, 'path'> {
   const {
     first,
     second: { kind, metadata },
@@ -223,37 +221,33 @@ function describeWorkloadCollision(owner: IConstruct, collision: NameCollision):
   } = collision;
   const { prop, change, shared } = namings.get(owner)!;
   const other = findOwningWorkload(first);
-  if (!other || other === owner) return messageWithoutPath(duplicateNameComplaint(collision));
+  if (!other || other === owner) return duplicateNameComplaint(collision);
   const { prop: otherProp, shared: otherShared } = namings.get(other)!;
   if (otherProp === prop) {
     const got = `${prop} in ${metadata.namespace ?? '(no namespace)'}, which ${other.node.path} already has`;
-    return messageWithoutPath({
+    return {
       what: 'name',
       got,
       expected: 'a unique name, because the names of all objects begin with it',
       change,
-    });
+    };
   }
   // names that consist of several parts can be equal by coincidence
   if (shared === undefined || shared.workName !== otherShared?.workName) {
-    return messageWithoutPath({ ...duplicateNameComplaint(collision), change });
+    return { ...duplicateNameComplaint(collision), change };
   }
   if (kind === 'PersistentVolumeClaim') {
-    return messageWithoutPath({
+    return {
       what: `PVC ${name}`,
       got: `different properties than in ${other.node.path}`,
       expected: 'the same size and class, or a PVC that is created only once',
       change: `use the same values here, or ${shared.existingClaimCode(name)}`,
-    });
+    };
   }
-  return messageWithoutPath({
+  return {
     what: `${kind} ${name}`,
     got: `a different cloud identity than in ${other.node.path}`,
     expected: 'the same identity, because the pods of both use the same ServiceAccount',
     change: shared.identityRemedy,
-  });
-}
-
-function messageWithoutPath(complaint: Omit<InvalidValue, 'path'>): string {
-  return formatMessage({ path: '', ...complaint }).slice(': '.length);
+  };
 }

@@ -1,8 +1,9 @@
 import { IConstruct } from 'constructs';
-import { formatMessage, formatProblemAndFix, warn, createWarnOnce } from '../core/guarantees/message';
+import { formatMessage, warn } from '../core/guarantees/message';
 import type * as k8s from '../core/manifests/k8s';
 import { asItems } from '../core/manifests/value';
 import { PodOptions } from '../core/plan';
+import { addValidation } from '../core/guarantees/validation';
 
 /* Compares the mounts of pods with their volumes. This happens at synthesis, because grants and patches add both. */
 
@@ -37,19 +38,16 @@ export function addedContainers(pod: PodOptions | undefined): k8s.Container[] {
 
 /** Reports mounts without a volume when the scope is validated. */
 export function addVolumeMountValidation(scope: IConstruct, produce: () => PodVolumeUsage[]): void {
-  const warnOnce = createWarnOnce();
-  const validate = () => {
-    const errors: string[] = [];
-    for (const pods of produce()) {
-      for (const { what, ...complaint } of missingVolumeProblems(pods)) {
-        // cdk8s adds the path to errors
-        if (pods.isComplete) errors.push(`${what}: ${formatProblemAndFix(complaint)}`);
-        else warnOnce('pods/missing-volume', { path: scope.node.path, what, ...complaint });
-      }
-    }
-    return errors;
-  };
-  scope.node.addValidation({ validate });
+  addValidation(scope, () =>
+    produce().flatMap((pods) => {
+      const messages = missingVolumeProblems(pods).map((problem) =>
+        formatMessage({ path: scope.node.path, ...problem }),
+      );
+      if (pods.isComplete) return messages;
+      for (const message of messages) warn('pods/missing-volume', message);
+      return [];
+    }),
+  );
 }
 
 /** Warns of mounts without a volume in an object that patches may still complete. */

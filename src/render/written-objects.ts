@@ -73,7 +73,7 @@ export class WrittenObjects {
   }
 
   /** Returns the removals and patched schedules that contradict the guarantees, and warns of the other schedules. */
-  public judge(path: string, report: typeof warn): ObjectEdit[] {
+  public judge(path: string): ObjectEdit[] {
     const [backups, drills] = [this.editedBackups(), this.editedDrills()];
     const isBackupOrDrill = (object: PlannedObject) => object === backups?.object || object === drills?.object;
     const contradictions: ObjectEdit[] = [];
@@ -82,10 +82,10 @@ export class WrittenObjects {
       const { breaksGuarantee, ...text } = this.describeBackups(backups);
       const what = formatObject(backups.object);
       if (breaksGuarantee) contradictions.push({ setting: what, ...text });
-      else report(backups.schedule ? 'backup/rescheduled' : 'backup/stopped', { path, what, ...text });
+      else warn(backups.schedule ? 'backup/rescheduled' : 'backup/stopped', { path, what, ...text });
     }
     if (drills) {
-      report(drills.schedule ? 'backup/drill-rescheduled' : 'backup/drill-stopped', {
+      warn(drills.schedule ? 'backup/drill-rescheduled' : 'backup/drill-stopped', {
         path,
         what: formatObject(drills.object),
         ...describeDrills(drills),

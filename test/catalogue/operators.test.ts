@@ -71,7 +71,7 @@ test('several pods of an operator without leader election are refused', () => {
         },
       ),
   ).toThrow(
-    'operators: replicas: got 2, expected 1, because the pods of broom have no leader election and would interfere with each other. Write replicas: 1',
+    'operators: replicas: got 2, expected 1, because the pods of broom have no leader election and would interfere with each other\n  fix: replicas: 1',
   );
 });
 

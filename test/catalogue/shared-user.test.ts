@@ -93,7 +93,7 @@ test.each([
   ['postgres', 'postgresql'],
   ['redis', 'valkey'],
 ])("the system '%s' is refused", (system, meant) => {
-  expect(() => shared(finance(), system, 'db')).toThrow(`Write system: '${meant}'`);
+  expect(() => shared(finance(), system, 'db')).toThrow(`fix: system: '${meant}'`);
   expect(warningsOf(() => shared(finance(), meant, 'db'))).toEqual([]);
 });
 
@@ -102,6 +102,6 @@ test('the method of another system, a second call, and files that would be mount
   const [user, wiki] = [shared(theirs, 'valkey', 'cache'), deployment(theirs)];
   expect(() => user.asPostgres()).toThrow("the system of this user is 'valkey'");
   user.asValkey().grantFullAccess(wiki);
-  expect(() => user.asValkey()).toThrow('Use the result of the first call');
+  expect(() => user.asValkey()).toThrow('fix: use the result of the first call');
   expect(() => user.connect(wiki)).toThrow(`has already mounted its files in ${user.mountPath}`);
 });

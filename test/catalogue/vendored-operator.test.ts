@@ -87,12 +87,15 @@ test('an unlisted operator without a source is refused, and so is a name that lo
 });
 
 test.each([
-  [{ operatorName: 'strimzi', version: '1.2.0' }, /expected an operator without a separate construct\. Use \w+/],
-  [{ operatorName: 'cloudnative-pg', version: '1.30.2' }, /without a separate construct\. Use CloudNativePg/],
+  [
+    { operatorName: 'strimzi', version: '1.2.0' },
+    /expected an operator without a separate construct\n {2}fix: use \w+/,
+  ],
+  [{ operatorName: 'cloudnative-pg', version: '1.30.2' }, /without a separate construct\n {2}fix: use CloudNativePg/],
   [{ operatorName: 'kettle', version: '1.4' }, /version: got '1.4', expected a version in the form 1.2.0/],
   [
     { operatorName: 'kettle', version: '1.4.0', folder: '/nowhere' },
-    /Run npx cdk8s-data vendor kettle@1.4.0 --from <source> --to \/nowhere/,
+    /fix: run npx cdk8s-data vendor kettle@1.4.0 --from <source> --to \/nowhere/,
   ],
 ])('%j is refused', (props, error) => {
   expect(() => new VendoredOperator(chart(), 'kettle', props)).toThrow(error);

@@ -93,7 +93,7 @@ describe('bin/cdk8s-data as a process', () => {
     (line) => {
       const files = loadedBy(...line.split(' '));
       const isForHelp =
-        /^cli\/(main|command\/[-\w]+|\w+\/usage)\.ts$|\/(usage-error|message|warning-log|nearest|operators|release|value|json-text|secret-names|hide-secrets|library-version)\.ts$/;
+        /^cli\/(main|command\/[-\w]+|\w+\/usage)\.ts$|\/(usage-error|message|warning-log|user-calls|user-frames|python|nearest|operators|release|value|json-text|secret-names|hide-secrets|library-version)\.ts$/;
       expect(files).toContain('cli/main.ts');
       expect(files.filter((file) => !isForHelp.test(file))).toEqual([]);
     },

@@ -57,8 +57,9 @@ function aksCluster(applied: KubeObject[]): FakeCluster {
 }
 
 test('synthesis refuses two brokers with the error that is shown', () => {
-  const error = shown('[orders/events]').trim().replace(/\s+/g, ' ');
-  expect(() => synthesize(QUICKSTART.replace('replicas: 3', 'replicas: 2'))).toThrow(error);
+  const [, path, line, rest] = /^Error: (\S+) \(main\.ts:(\d+)\)([^]*)\n$/.exec(shown('Error: '))!;
+  expect(QUICKSTART.split('\n')[Number(line) - 1]).toContain('new KafkaCluster');
+  expect(() => synthesize(QUICKSTART.replace('replicas: 3', 'replicas: 2'))).toThrow(path + rest);
 });
 
 test('check prints the output that is shown for fewer partitions', () => {

@@ -30,7 +30,7 @@ describe('charts', () => {
   test('without objects are refused, because git does not keep empty folders', () => {
     const app = new App();
     expect(said(app, { definitions: [new Chart(app, 'later')], workloads: [chartWith(app, 'kafka')] })).toContain(
-      'definitions: got later, which has no objects, expected charts with objects. Remove it until it has objects',
+      'definitions: got later, which has no objects, expected charts with objects\n  fix: remove it until it has objects',
     );
   });
 });
@@ -45,7 +45,7 @@ describe('objects without a namespace', () => {
 
   test('are refused if their kind needs one, because GitOps tools have no current namespace', () => {
     expect(of('ConfigMap')).toContain(
-      "workloads: got ConfigMap c of kafka without a namespace, expected a namespace, because GitOps tools have no current namespace. Write new Chart(app, 'kafka', { namespace: 'orders' })",
+      "workloads: got ConfigMap c of kafka without a namespace, expected a namespace, because GitOps tools have no current namespace\n  fix: new Chart(app, 'kafka', { namespace: 'orders' })",
     );
   });
   test.each(['Namespace', 'PersistentVolume', 'Cache'])(
@@ -79,7 +79,7 @@ describe('namespaces', () => {
     expect(
       said(app, { workloads: [inNamespace(app, 'kafka', 'orders'), inNamespace(app, 'clients', 'orders')] }),
     ).toContain(
-      "namespace orders of kafka: got no object that creates it, expected a Namespace object in a chart of definitions, or a namespace that exists already. Create it there, or write existingNamespaces: ['orders']",
+      "namespace orders of kafka: got no object that creates it, expected a Namespace object in a chart of definitions, or a namespace that exists already\n  fix: create it there\n  or:  existingNamespaces: ['orders']",
     );
   });
   test('in existingNamespaces are accepted', () => {

@@ -29,8 +29,8 @@ test('Flux reads the folder of a chart', () => {
 
 test("Flux with a single folder for all charts is refused, because it can't select a file", () => {
   expect(() => layout(flux(), FILE_PER_CHART)).toThrow(
-    'shop: yamlOutputType of the app: got FILE_PER_CHART, expected a folder for each chart, because Flux applies whole folders. ' +
-      'Write new App({ yamlOutputType: YamlOutputType.FOLDER_PER_CHART_FILE_PER_RESOURCE })',
+    'shop: yamlOutputType of the app: got FILE_PER_CHART, expected a folder for each chart, because Flux applies whole folders\n  ' +
+      'fix: new App({ yamlOutputType: YamlOutputType.FOLDER_PER_CHART_FILE_PER_RESOURCE })',
   );
 });
 

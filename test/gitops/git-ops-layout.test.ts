@@ -25,7 +25,7 @@ test('each stage waits for the closest earlier stage that has charts', () => {
 
 test('a layout without charts is refused', () => {
   expect(() => new GitOpsLayout(new App(), 'shop', { tool: argoCd() })).toThrow(
-    'shop: definitions, operators, workloads: got no chart, expected at least one. Write workloads: [chart]',
+    'shop: definitions, operators, workloads: got no chart, expected at least one\n  fix: workloads: [chart]',
   );
 });
 
@@ -65,7 +65,7 @@ test('a name that is too long for a label is refused', () => {
   const app = new App();
   const kafka = chartWith(app, 'k'.repeat(60));
   expect(() => new GitOpsLayout(app, 'shop', { tool: argoCd(), workloads: [kafka] })).toThrow(
-    /name for k+: got 'shop-k+', expected at most 63 .*. Shorten it/,
+    /name for k+: got 'shop-k+', expected at most 63 .*\n {2}fix: shorten it/,
   );
 });
 
@@ -103,7 +103,7 @@ test('a chart without a layout gets no annotations, and a single warning is prin
   expect(annotationsOf(other, 'PersistentVolumeClaim', 'other')).toBeUndefined();
   app.synthYaml();
   expect(warnings).toEqual([
-    'warning: other: the chart is in no layout, so it is not deployed. Add it to definitions, operators or workloads of a layout. [gitops/undeployed-chart]\n',
+    'warning: other: layout: the chart is in no layout, so it is not deployed [gitops/undeployed-chart]\n  fix: add it to definitions, operators or workloads of a layout\n',
   ]);
 });
 

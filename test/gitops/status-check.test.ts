@@ -16,7 +16,7 @@ test('a condition can exclude a reason', () => {
 
 test('an excluded reason is refused beside an expected one', () => {
   expect(() => StatusCheck.condition('Ready', { reason: 'Done', exceptReason: 'Creating' })).toThrow(
-    'Remove exceptReason',
+    'fix: remove exceptReason',
   );
 });
 

@@ -100,16 +100,16 @@ class WrongProps(unittest.TestCase):
 
     def test_a_misspelled_prop_of_a_method(self):
         events = d.KafkaCluster.development(self.chart, "events", version=d.KafkaVersion.V4_3_1)
-        with self.assertRaisesRegex(TypeError, "partition: there is no such prop. Write partitions: 12"):
+        with self.assertRaisesRegex(TypeError, "partition: there is no such prop\n  fix: partitions=12"):
             events.add_topic(name="orders", partition=12)
 
     def test_a_misspelled_prop_of_an_interface(self):
         kueue = d.Kueue.existing(version="0.19.2", watches_all=True)
-        with self.assertRaisesRegex(TypeError, "Write priorityClass: 'high'"):
+        with self.assertRaisesRegex(TypeError, "fix: priority_class='high'"):
             kueue.queue("research", priority_clas="high")
 
     def test_a_misspelled_prop_of_a_struct(self):
-        with self.assertRaisesRegex(TypeError, "Write priorityClass: 'high'"):
+        with self.assertRaisesRegex(TypeError, "fix: priority_class='high'"):
             d.PodOptions(priority_clas="high")
 
     def test_a_text_for_a_boolean(self):
@@ -125,7 +125,7 @@ class WrongProps(unittest.TestCase):
         self.assertIn("'name': 'tokens'", str(Testing.synth(self.chart)))
 
     def test_an_unknown_key_of_a_dict_in_a_list(self):
-        with self.assertRaisesRegex(TypeError, "efect: there is no such prop. Write effect: "):
+        with self.assertRaisesRegex(TypeError, "efect: there is no such prop\n  fix: effect="):
             self.cache(pods={"tolerations": [{"key": "data", "efect": "NoSchedule"}]})
 
     def test_a_subclass_has_its_own_props(self):

@@ -124,7 +124,7 @@ test.each<[string, Declare, string, string]>([
 
 test.each<[string, Declare, string]>([
   ['Strimzi', stack('strimzi'), 'KafkaNodePool'],
-  ['Connect on Strimzi', strimziConnect, 'KafkaConnect'],
+  ['fix: connect on Strimzi', strimziConnect, 'KafkaConnect'],
   ['Confluent', stack('confluent'), 'Kafka'],
   ['k8ssandra', stack('k8ssandra'), 'K8ssandraCluster'],
 ])('%s takes a CSI volume', (_, declare, kind) => {
@@ -142,7 +142,7 @@ test("k8ssandra takes a native sidecar that reads the operator's logs", () => {
 test.each<[Kind, PodOptions, string]>([
   ['strimzi', { addedInitContainers: [PROXY] }, 'pods.addedInitContainers: Strimzi does not support'],
   ['strimzi', { addedVolumes: [{ name: 'a', hostPath: { path: '/a' } }] }, 'got hostPath'],
-  ['strimzi', { ...VOLUMES, addedVolumeMounts: [{ ...MOUNT, mountPath: '/a' }] }, "Write mountPath: '/mnt/a'"],
+  ['strimzi', { ...VOLUMES, addedVolumeMounts: [{ ...MOUNT, mountPath: '/a' }] }, "fix: mountPath: '/mnt/a'"],
   ['strimzi', { pullImages: 'Always' }, 'STRIMZI_IMAGE_PULL_POLICY'],
   ['confluent', { addedInitContainers: [PROXY] }, 'pods.addedInitContainers'],
   ['cloudNativePg', { addedInitContainers: [PROXY] }, 'pods.addedInitContainers'],
@@ -160,7 +160,7 @@ test.each<[Kind, PodOptions, string]>([
   ['flink', { addedVolumes: VAULT as any }, 'pods.addedVolumes: got { ... }, expected a list'],
   ['flink', { addedInitContainers: [{ name: 'a' }] }, 'and an image'],
   ['flink', { ...VOLUMES, addedVolumeMounts: [{ name: 'vault', path: '/a' }] }, 'an absolute mountPath'],
-  ['training', { pullImages: 'IF_NOT_PRESENT' }, "Write pullImages: 'IfNotPresent'"],
+  ['training', { pullImages: 'IF_NOT_PRESENT' }, "fix: pullImages: 'IfNotPresent'"],
   [
     'training',
     { existingServiceAccount: { name: 'own' } as any },
@@ -200,7 +200,7 @@ describe('a native sidecar', () => {
   });
 
   test('among the sidecars of another workload is refused', () => {
-    expect(() => on('1.34', 'flink', { sidecars: [PROXY] })).toThrow('Move it to pods.addedInitContainers');
+    expect(() => on('1.34', 'flink', { sidecars: [PROXY] })).toThrow('fix: move it to pods.addedInitContainers');
   });
 });
 
@@ -244,20 +244,22 @@ describe('an existing ServiceAccount', () => {
   test("lacks a store's role, so synthesis prints the annotation", () => {
     const store = ObjectStore.s3({ bucket: 'shop-data', roleArn: 'arn:aws:iam::111122223333:role/store' });
     flink(chartOn(), { store, pods: { existingServiceAccount: 'own' } });
-    expect(warnings()).toContain('Annotate it with eks.amazonaws.com/role-arn=arn:aws:iam::111122223333:role/store');
+    expect(warnings()).toContain(
+      'fix: annotate it with eks.amazonaws.com/role-arn=arn:aws:iam::111122223333:role/store',
+    );
   });
 
   test('is refused by Strimzi, and for the executors alone', () => {
     const pods = { existingServiceAccount: 'own' };
-    expect(() => strimziConnect(pods)).toThrow('Write cloudIdentity');
-    expect(() => spark(chartOn(), {}, { executorPods: pods })).toThrow('Move it to pods');
+    expect(() => strimziConnect(pods)).toThrow('fix: write cloudIdentity');
+    expect(() => spark(chartOn(), {}, { executorPods: pods })).toThrow('fix: move it to pods');
   });
 });
 
 describe('a cloud identity', () => {
   const client = { 'azure.workload.identity/client-id': '00000000-0000-0000-0000-000000000001' };
 
-  test.each(Object.entries({ ...JOBS, 'Connect on Strimzi': strimziConnect }))('reaches %s', (_, declare) => {
+  test.each(Object.entries({ ...JOBS, 'fix: connect on Strimzi': strimziConnect }))('reaches %s', (_, declare) => {
     const objects = declare({ cloudIdentity: { annotations: client } });
     const accounts = [
       ...ofKind('ServiceAccount', objects),
@@ -269,7 +271,7 @@ describe('a cloud identity', () => {
 
   test('of another cloud causes a warning', () => {
     flink(chartOn(), { pods: { cloudIdentity: { annotations: client } } });
-    expect(warnings()).toContain('Write the annotation eks.amazonaws.com/role-arn');
+    expect(warnings()).toContain('fix: write the annotation eks.amazonaws.com/role-arn');
   });
 
   test("must be that of the pods' stores", () => {
@@ -288,7 +290,7 @@ describe('a mount without its volume', () => {
 
   test('is an error in a Job, which names the volumes', () => {
     expect(() => stack('flink')(pods)).toThrow(
-      /container fetch of Job fraud-leader.*the volume vault.*one of run, tmp/,
+      /container fetch of Job fraud-leader.*the volume vault(.|\n )*one of run, tmp/,
     );
   });
 

@@ -75,7 +75,7 @@ describe.each(KINDS)('a %s in a queue of Kueue', (kind, framework, controller, t
     expect(pod).toEqual(declared([]).pod);
     expect([pod.nodeSelector, pod.tolerations, applied]).toEqual([{ model: 'a100' }, [GPU], 'IfNotPresent']);
     expect(warnings).toEqual([
-      expect.stringContaining("Write queue('research', { flavors: [{ nodeLabels, tolerations }] })"),
+      expect.stringContaining("fix: queue('research', { flavors: [{ nodeLabels, tolerations }] })"),
     ]);
   });
 });

@@ -27,7 +27,7 @@ test.each([
   ['few characters of many bytes', '€'.repeat(43_690)],
 ])('a variable with %s is refused', (_, A) => {
   expect(withVariables({ A }).errors).toContainEqual(
-    expect.stringMatching(/^StatefulSet db-server: the size of the variable A is 131,072 bytes, and Linux/),
+    expect.stringMatching(/^shop\/db: StatefulSet db-server: the size of the variable A is 131,072 bytes, and Linux/),
   );
 });
 
@@ -36,7 +36,7 @@ test('a long variable in a custom resource is refused', () => {
   const { errors } = validated((shop) =>
     shop.kafka('events', { operator, pods: { environment: { A: text(128 * KIB) } } }),
   );
-  expect(errors).toContainEqual(expect.stringMatching(/^Kafka\w* events.*the variable A/));
+  expect(errors).toContainEqual(expect.stringMatching(/^shop\/events: Kafka\w* events.*the variable A/));
 });
 
 test('a long argument in a patch is refused', () => {
@@ -68,7 +68,7 @@ test('a ConfigMap above 1 MiB is refused, also if it grows after a validation', 
     db.node.validate();
     withSql(db, '€'.repeat(342 * KIB));
   });
-  expect(errors).toEqual([expect.stringMatching(/^ConfigMap db-setup: the size of its data/)]);
+  expect(errors).toEqual([expect.stringMatching(/^shop\/db: ConfigMap db-setup: the size of its data/)]);
 });
 
 test.each([
@@ -87,7 +87,9 @@ test.each([
 
 test('an object that the library marks for Argo CD causes the warning too, because kubectl ignores the mark', () => {
   const { warnings } = validated((shop) => shop.cloudNativePg('db', { pods: { environment: variables(3) } }));
-  expect(warnings).toContainEqual(expect.stringMatching(/Cluster db: .*--server-side, as Argo CD and Flux do/));
+  expect(warnings).toContainEqual(
+    expect.stringMatching(/Cluster db: .*\n {2}fix: .*--server-side, as Argo CD and Flux do/),
+  );
 });
 
 test.each([

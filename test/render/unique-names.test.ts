@@ -19,7 +19,7 @@ describe('node ports', () => {
     const errors = app.node.findAll().flatMap(({ node }) => node.validate());
     expect(errors).toEqual([
       expect.stringMatching(
-        /^node port 30012: got a port that shop\/events already uses, .*Use ports from 30016 on \(firstNodePort\)/,
+        /^lab\/events: node port 30012: got a port that shop\/events already uses, .*\n {2}fix: use ports from 30016 on \(firstNodePort\)/,
       ),
     ]);
   });
@@ -52,7 +52,7 @@ describe('node ports', () => {
       kind: 'Service',
       spec: { type: 'NodePort', ports: [{ port: 80, nodePort: 30011 }] },
     });
-    expect(() => app.synthYaml()).toThrow('[shop/events] node port 30011: got a port that web/service already uses');
+    expect(() => app.synthYaml()).toThrow('shop/events: node port 30011: got a port that web/service already uses');
   });
 
   test('that follow one another are accepted', () => {
@@ -102,7 +102,7 @@ describe('a file for each resource', () => {
   test('two charts with the same cluster id are refused once, and the advised output type is accepted', () => {
     expect(errorsOf(stages(YamlOutputType.FILE_PER_RESOURCE))).toEqual([
       expect.stringMatching(
-        /^staging\/events: yamlOutputType: FILE_PER_RESOURCE writes the file \S+ twice, so production\/events\/.* would be missing.*FOLDER_PER_CHART_FILE_PER_RESOURCE/,
+        /^staging\/events: yamlOutputType: FILE_PER_RESOURCE writes the file \S+ twice, so production\/events\/.* would be missing(.|\n )*FOLDER_PER_CHART_FILE_PER_RESOURCE/,
       ),
     ]);
     expect(errorsOf(stages(YamlOutputType.FOLDER_PER_CHART_FILE_PER_RESOURCE))).toEqual([]);
@@ -117,7 +117,7 @@ describe('a file for each resource', () => {
       metadata: { name: 'events-broker', namespace: 'web' },
     });
     expect(errorsOf(app)).toEqual([
-      expect.stringMatching(/^shop\/alias: .*Service.events-broker twice.*YamlOutputType.FILE_PER_CHART/),
+      expect.stringMatching(/^shop\/alias: .*Service.events-broker twice(.|\n )*YamlOutputType.FILE_PER_CHART/),
     ]);
   });
 

@@ -114,7 +114,7 @@ describe.each([POSTGRES, VALKEY])('the CronJob of $name', (system) => {
     });
     const patch = patching(system.schedule, JsonPatch.replace('/spec/schedule', schedule));
     const patched = synthesize(system, patch, withSchedule('0 3 * * *'));
-    expect(patched.warnings).toEqual([expect.stringContaining(`Write backup: { schedule: '${schedule}' } instead`)]);
+    expect(patched.warnings).toEqual([expect.stringContaining(`fix: backup: { schedule: '${schedule}' } instead`)]);
     expect(synthesize(system, () => {}, withSchedule(schedule))).toEqual({ warnings: [], backup: patched.backup });
   });
 });

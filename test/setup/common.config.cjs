@@ -6,8 +6,11 @@ module.exports = {
   // swc compiles file by file, and `npm run typecheck` checks the types.
   transform: { '\\.ts$': [require.resolve('@swc/jest'), { jsc: { target: 'es2022' } }] },
   testEnvironment: '<rootDir>/test/setup/environment.cjs',
-  // Tests get the check of props that users get.
-  moduleNameMapper: { '^(cdk8s-data|(\\.\\./)+src)$': '<rootDir>/build/checked-sources.js' },
+  moduleNameMapper: {
+    // Tests get the check of props that users get.
+    '^(cdk8s-data|(\\.\\./)+src)$': '<rootDir>/build/checked-sources.js',
+    '/user-frames$': '<rootDir>/test/setup/no-user-frames.cjs',
+  },
   // Reading a global is slow in jest's sandbox.
   sandboxInjectedGlobals: ['Array', 'JSON', 'Map', 'Math', 'Number', 'Object', 'Set', 'String'],
   clearMocks: true,

@@ -55,7 +55,7 @@ test.each<[string, () => unknown, RegExp]>([
   [
     'a tag of Flink that moves',
     () => flink({ image: 'apache/flink:2.3-java21' }),
-    /Write image: 'apache\/flink:2.3.0-java21'/,
+    /fix: image: 'apache\/flink:2.3.0-java21'/,
   ],
   [
     'the mirrored image of another Spark',
@@ -93,12 +93,12 @@ test.each<[string, () => unknown, RegExp]>([
   [
     'a setting of a library that is not loaded',
     () => postgres({ config: { 'auto_explain.log_min_duration': '1s' } }),
-    /does not load auto_explain. Add shared_preload_libraries: 'pg_stat_statements,auto_explain'/,
+    /does not load auto_explain\n {2}fix: add shared_preload_libraries: 'pg_stat_statements,auto_explain'/,
   ],
   [
     'PostGIS on CloudNativePG',
     () => postgres(operated, ['postgis']),
-    /'postgis'. Build an image FROM ghcr.io\/cloudnative-pg/,
+    /'postgis'\n {2}fix: build an image FROM ghcr.io\/cloudnative-pg/,
   ],
   ['PostGIS on another major version', () => postgres({ version: V16 }, ['postgis']), /postgresql-16-postgis/],
   [

@@ -130,7 +130,7 @@ test.each(['$(TOKEN)', '$(AUTHORIZATION)'])('Spark and Flink show their argument
 
 test('a variable that refers to itself is refused, and the escaped form is text', () => {
   const job = (PATH: string) => report({ pods: { environment: { PATH } } });
-  expect(() => job('/app:$(PATH)')).toThrow(/pods.environment.PATH: it refers to itself.*\$\$\(PATH\)/);
+  expect(() => job('/app:$(PATH)')).toThrow(/pods.environment.PATH: it refers to itself(.|\n )*\$\$\(PATH\)/);
   expect(started(driverOf(job('/app:$$(PATH)')).container).variables.PATH).toBe('/app:$(PATH)');
 });
 

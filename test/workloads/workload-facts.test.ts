@@ -130,7 +130,7 @@ test('a rule that edits the facts changes neither them nor the manifests', () =>
 test('a wrapper has no facts, and the fix finds those of its cluster', () => {
   const wrapper = new Construct(shopChart(), 'orders');
   PostgresCluster.development(wrapper, 'db', { version: PostgresVersion.V18 });
-  expect(() => WorkloadFacts.of(wrapper)).toThrow(/^shop\/orders: .*WorkloadFacts.allIn\(\)/);
+  expect(() => WorkloadFacts.of(wrapper)).toThrow(/^shop\/orders: (.|\n )*WorkloadFacts.allIn\(\)/);
   expect(names(WorkloadFacts.allIn(wrapper))).toEqual(['db']);
 });
 

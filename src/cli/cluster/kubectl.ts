@@ -4,7 +4,6 @@
 
 import { execFile } from 'child_process';
 import { createInterface } from 'readline';
-import { formatMessage } from '../../core/guarantees/message';
 import { tryParseJson } from '../../core/manifests/json-text';
 import { UsageError } from '../../core/manifests/read/usage-error';
 import { Fields, isMap } from '../../core/manifests/value';
@@ -117,7 +116,7 @@ function extractCause(stderr: string): string {
 }
 
 function throwUsageError(what: string, problem: string, change: string): never {
-  throw new UsageError(formatMessage({ path: 'cdk8s-data', what, problem, change }));
+  throw new UsageError({ path: 'cdk8s-data', what, problem, change });
 }
 
 const CONTEXT_FIELDS = [

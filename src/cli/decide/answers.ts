@@ -8,7 +8,6 @@ import {
   RISK_IDS,
   SKILLS,
 } from './questions';
-import { formatMessage } from '../../core/guarantees/message';
 import { nearestWord } from '../../core/guarantees/nearest';
 import { UsageError, throwUsageError } from '../../core/manifests/read/usage-error';
 import { Failure } from '../../core/plan';
@@ -160,12 +159,10 @@ export function checkConsistent(where: string, given: GivenAnswers): void {
   const [one, other] = found.names.map(
     <Name extends QuestionName>(name: Name) => `${name}=${QUESTIONS[name].format(given[name]!)}`,
   );
-  throw new UsageError(
-    formatMessage({
-      path: where,
-      what: 'answers',
-      problem: `${one} contradicts ${other}, because ${found.because}`,
-      change: 'change one of them',
-    }),
-  );
+  throw new UsageError({
+    path: where,
+    what: 'answers',
+    problem: `${one} contradicts ${other}, because ${found.because}`,
+    change: 'change one of them',
+  });
 }

@@ -1,6 +1,5 @@
 import { joinWithConjunction } from './questions';
 import { SUPPORTED_SYSTEMS } from '../../catalogue/systems';
-import { formatMessage } from '../../core/guarantees/message';
 import { nearestWord } from '../../core/guarantees/nearest';
 import { UsageError, throwUsageError } from '../../core/manifests/read/usage-error';
 import { Skill } from '../../core/props/decision';
@@ -27,14 +26,12 @@ export function refuseSystem(where: string, name: string): never {
   const known = joinWithConjunction(SYSTEM_PROFILES.map(({ id }) => id));
   const unknown = UNSUPPORTED_SYSTEMS.find(({ names }) => names.includes(normalizeName(name)));
   if (unknown) {
-    throw new UsageError(
-      formatMessage({
-        path: where,
-        what: 'system',
-        problem: `there is no answer for ${unknown.title}: this library doesn't run it, and has no sourced table of what ${unknown.operator} can do`,
-        change: 'use cdk8s-data survives, which judges its manifests',
-      }),
-    );
+    throw new UsageError({
+      path: where,
+      what: 'system',
+      problem: `there is no answer for ${unknown.title}: this library doesn't run it, and has no sourced table of what ${unknown.operator} can do`,
+      change: 'use cdk8s-data survives, which judges its manifests',
+    });
   }
   const names = [
     ...SYSTEM_PROFILES.flatMap(({ id, aliases = [] }) => [id, ...aliases]),

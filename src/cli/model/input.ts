@@ -1,7 +1,6 @@
 import { RELEASE_KINDS } from './read/not-judged';
 import { Report } from './report';
 import { SYSTEMS } from '../../catalogue/systems';
-import { formatMessage } from '../../core/guarantees/message';
 import { formatCount } from '../../core/guarantees/words';
 import { groupKindOf, KubeObject } from '../../core/manifests/kube-object';
 import { Note } from '../../core/manifests/read/manifests';
@@ -117,7 +116,7 @@ function findTemplateNote(notes: readonly Note[]): Note | undefined {
 }
 
 function refuseInput(inputs: readonly string[], problem: string, change: string): never {
-  throw new UsageError(formatMessage({ path: formatInputNames(inputs), what: 'manifests', problem, change }));
+  throw new UsageError({ path: formatInputNames(inputs), what: 'manifests', problem, change });
 }
 
 export function formatInputNames(inputs: readonly string[]): string {

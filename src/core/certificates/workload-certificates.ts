@@ -4,6 +4,7 @@ import { CA_VALIDITY_MINUTES, formatMinutes } from './lifetime';
 import { formatMessage, refuse } from '../guarantees/message';
 import { PlainObject } from '../manifests/write/plain-object';
 import { CertificatePlan } from '../plan';
+import { addValidation } from '../guarantees/validation';
 
 /**
  * An obsolete purpose (RFC 4945), with which TLS rejects a certificate. A certificate that names no purpose would be
@@ -52,7 +53,7 @@ export class WorkloadCertificates extends Construct {
   ) {
     super(scope, id);
     props.plans.forEach((plan) => this.add(plan));
-    this.node.addValidation({ validate: () => [...this.missingSecretErrors(), ...this.unusedSecretErrors()] });
+    addValidation(this, () => [...this.missingSecretErrors(), ...this.unusedSecretErrors()]);
   }
 
   /**

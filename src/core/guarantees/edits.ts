@@ -69,7 +69,7 @@ export function objectiveEdits<Request extends CommonRequest>(declaration: Decla
     rules: [Rule.RECOVERY_PROVIDED],
     edits: [
       {
-        fix: (edited) => fix`raise the guarantee to ${name}: Duration.seconds(${edited.guarantees[field]!})`,
+        fix: (edited) => fix`write guarantees: { ${name}: Duration.seconds(${edited.guarantees[field]!}) }`,
         apply: (request) => {
           const seconds = Math.max(guarantees[field]!, provided(declaration.plan(request)));
           return { ...request, guarantees: { ...request.guarantees, [field]: seconds } };
@@ -83,18 +83,22 @@ export function objectiveEdits<Request extends CommonRequest>(declaration: Decla
 const WEAKER_VALUES: Record<GuaranteeName, (guarantees: GuaranteeFacts) => [Fix, Partial<GuaranteeFacts>][]> = {
   survives: ({ survives }) => {
     const node: [Fix, Partial<GuaranteeFacts>] = [
-      fix`lower the guarantee to survives: Failure.NODE`,
+      fix`write guarantees: { survives: Failure.NODE }`,
       { survives: Failure.NODE },
     ];
     return [
       ...(survives === Failure.ZONE ? [node] : []),
-      [fix`lower the guarantee to survives: Failure.NONE`, { survives: Failure.NONE }],
+      [fix`write guarantees: { survives: Failure.NONE }`, { survives: Failure.NONE }],
     ];
   },
-  keepsAcknowledgedWrites: () => [[fix`set keepsAcknowledgedWrites: false`, { keepsAcknowledgedWrites: false }]],
-  servesDuringMaintenance: () => [[fix`set servesDuringMaintenance: false`, { servesDuringMaintenance: false }]],
+  keepsAcknowledgedWrites: () => [
+    [fix`write guarantees: { keepsAcknowledgedWrites: false }`, { keepsAcknowledgedWrites: false }],
+  ],
+  servesDuringMaintenance: () => [
+    [fix`write guarantees: { servesDuringMaintenance: false }`, { servesDuringMaintenance: false }],
+  ],
   delivery: () => [
-    [fix`set delivery: Delivery.AT_LEAST_ONCE`, { delivery: Delivery.AT_LEAST_ONCE }],
+    [fix`write guarantees: { delivery: Delivery.AT_LEAST_ONCE }`, { delivery: Delivery.AT_LEAST_ONCE }],
     [fix`remove guarantees.delivery`, { delivery: undefined }],
   ],
   recoveryPoint: () => [[fix`remove guarantees.recoveryPoint`, { recoveryPointSeconds: undefined }]],

@@ -9,9 +9,11 @@ export function fix(texts: TemplateStringsArray, ...values: (string | number)[])
   return texts.reduce((text, next, index) => `${text}${values[index - 1]}${next}`) as Fix;
 }
 
-/** Joins changes that only help together to one alternative. */
+/** Joins changes that only help together to one alternative. Props become one list, so that it can be pasted. */
 export function allOf(...fixes: Fix[]): Fix {
-  return fixes.join(', and ') as Fix;
+  return fixes
+    .join(', and ')
+    .replace(/(?<=guarantees: \{ [^{}]*) \}, and write guarantees: \{ |(?<=^write \w+: \d+), and write /g, ', ') as Fix;
 }
 
 /** Joins alternatives to the text of an error, or of a hint in a plan. */

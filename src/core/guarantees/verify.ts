@@ -66,13 +66,13 @@ export function verifyPlan(plan: WorkloadPlan, path: string, options: VerifyOpti
     for (const violation of findErrors(rule, plan)) {
       const alternatives = listAlternatives({ rule, violation, plan }, unpatched, declaration);
       const change = formatAlternatives(...alternatives);
-      errors.push(formatMessage({ path, what: rule.id, problem: violation.problem, change }));
+      errors.push(formatMessage({ path, problem: `${violation.problem} [${rule.id}]`, change }));
     }
     const risks = plan.acceptedRisks.filter((risk) => risk.rule === rule.id);
     const edits = rule === GUARANTEES_CONTRADICTION ? objectEdits : [];
     for (const edit of edits.filter((one) => !risks.some((risk) => riskCoversFinding(risk, one)))) {
       const change = formatAlternatives(edit.change, acceptRiskFix(rule, edit));
-      errors.push(formatMessage({ path, what: rule.id, problem: `${edit.setting}: ${edit.problem}`, change }));
+      errors.push(formatMessage({ path, what: edit.setting, problem: `${edit.problem} [${rule.id}]`, change }));
     }
     warnings.push(
       ...risks.flatMap((risk) => unusedRiskWarnings(path, risk, [...findViolations(rule, plan), ...edits])),
@@ -119,7 +119,7 @@ function listAlternatives(error: RuleError, unpatched: WorkloadPlan, declaration
 
 function acceptRiskFix({ id }: RuleDefinition, { setting }: RuleViolation): Fix {
   const limit = setting === undefined ? '' : formatLimitedToCall([setting]);
-  return fix`accept the risk: acceptedRisks: [Risk.accept(${formatRuleConstant(id)}, 'why')${limit}]`;
+  return fix`write acceptedRisks: [Risk.accept(${formatRuleConstant(id)}, 'why')${limit}]`;
 }
 
 /** Returns how a rule is written in a program: `Rule.STORAGE_DURABLE`. */

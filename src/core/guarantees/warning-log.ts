@@ -1,4 +1,5 @@
 import type { IConstruct } from 'constructs';
+import { findDeclaringCall, findRunningCall, presentMessage } from './user-calls';
 
 /*
  * Stores warnings in the metadata of constructs, and prints them.
@@ -43,13 +44,13 @@ export function trackWarnings({ node: { root } }: IConstruct): void {
 }
 
 /**
- * Stores a warning, and prints it unless it is acknowledged or becomes an error. Of the warnings with the same
+ * Stores a new warning, and prints it unless it is acknowledged or becomes an error. Of the warnings with the same
  * `printKey`, only the first is printed.
  */
 export function logWarning(warning: LoggedWarning, printKey?: string): void {
   const construct = findConstruct(warning.message.split(': ')[0]);
   if (construct) {
-    addToMetadata(construct, warning);
+    if (!addToMetadata(construct, warning)) return;
     // after the validation, while the objects are written, it is too late for an error
     if (treatsWarningsAsErrors(construct) && !validatedApps.has(construct.node.root)) return;
   } else {
@@ -61,7 +62,8 @@ export function logWarning(warning: LoggedWarning, printKey?: string): void {
     if (printedKeys.has(printKey)) return;
     printedKeys.add(printKey);
   }
-  process.stderr.write(`warning: ${formatWithId(warning)}\n`);
+  const call = findDeclaringCall(currentApp, warning.message);
+  process.stderr.write(`warning: ${presentMessage(formatWithId(warning), findRunningCall() ?? call)}\n`);
 }
 
 /** Returns the data of a construct's metadata entries of one type. */
@@ -88,9 +90,13 @@ export function findConstruct(path: string): IConstruct | undefined {
   return found;
 }
 
-function addToMetadata(construct: IConstruct, warning: LoggedWarning): void {
-  const logged = readMetadata<LoggedWarning>(construct, WARNING_METADATA);
-  if (!logged.some(({ message }) => message === warning.message)) construct.node.addMetadata(WARNING_METADATA, warning);
+/** Returns false if the construct has the warning already, because cdk8s validates an app several times. */
+function addToMetadata(construct: IConstruct, warning: LoggedWarning): boolean {
+  const isNew = readMetadata<LoggedWarning>(construct, WARNING_METADATA).every(
+    ({ message }) => message !== warning.message,
+  );
+  if (isNew) construct.node.addMetadata(WARNING_METADATA, warning);
+  return isNew;
 }
 
 function treatsWarningsAsErrors({ node }: IConstruct): boolean {
@@ -126,8 +132,8 @@ function warningsAsErrors(construct: IConstruct): string[] {
     .filter(({ id }) => treatsWarningsAsErrors(construct) && !findAcknowledgement(construct, id))
     .map(
       (warning) =>
-        `${formatWithId(warning)}\n    Warnings are errors here. To keep this one, ` +
-        `write Warnings.of(scope).acknowledge('${warning.id}', 'the reason') for ${receiver}`,
+        `${formatWithId(warning)}\n  or:  Warnings.of(scope).acknowledge('${warning.id}', 'the reason') for ${receiver}, ` +
+        'because warnings are errors here',
     );
 }
 

@@ -1,4 +1,5 @@
 import { IConstruct } from 'constructs';
+import { inProgramLanguage } from './python';
 import { checkReason } from './reason';
 import {
   ACKNOWLEDGEMENT_METADATA,
@@ -53,7 +54,8 @@ export class Warnings {
   public get all(): ReportedWarning[] {
     return this.scope.node.findAll().flatMap((construct) =>
       readMetadata<LoggedWarning>(construct, WARNING_METADATA).map((warning) => ({
-        ...warning,
+        id: warning.id,
+        message: inProgramLanguage(warning.message),
         path: construct.node.path,
         reason: findAcknowledgement(construct, warning.id)?.reason,
       })),

@@ -54,7 +54,7 @@ export function describeLostDomain(failure: Failure): string {
 
 /** The hint to lower the guarantee `survives` by one step. */
 export function suggestLowerSurvives(guarantees: GuaranteeFacts): string {
-  return `lower the guarantee to survives: Failure.${guarantees.survives === Failure.ZONE ? 'NODE' : 'NONE'}`;
+  return `write guarantees: { survives: Failure.${guarantees.survives === Failure.ZONE ? 'NODE' : 'NONE'} }`;
 }
 
 /** Formats bytes, such as `1.5 GiB`. */

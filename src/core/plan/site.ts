@@ -112,8 +112,12 @@ export interface SitePlan {
    * @default - the platform has none
    */
   readonly region?: string;
-  /** The minor Kubernetes version, 34 for 1.34. The objects use no newer fields. */
-  readonly kubernetesMinor: number;
+  /**
+   * The minor Kubernetes version, 34 for 1.34. The objects use no newer fields.
+   *
+   * @default - unknown
+   */
+  readonly kubernetesMinor?: number;
   /**
    * The values of the zone label of the nodes. Empty if the zones are unknown.
    */

@@ -1,20 +1,28 @@
-import { refuse } from '../guarantees/message';
+import { InvalidValue, refuse } from '../guarantees/message';
+import { SitePlan } from '../plan';
 
 /**
- * The oldest supported minor version of Kubernetes, and the default.
+ * The oldest supported minor version of Kubernetes.
  * The library uses cdk8s-plus-27, which is made for 1.27.
  */
 export const MIN_KUBERNETES_MINOR = 27;
 
-/**
- * Returns a hint how to declare the version of the cluster. `minor` is the declared version; charts without a platform
- * have the oldest one.
- */
-export function suggestDeclaringVersion(minor: number): string {
+/** Returns the parts of an error for a version that is too old or unknown, with the fix that declares a newer one. */
+export function describeVersionGap(minor: number | undefined): Pick<InvalidValue, 'got' | 'change'> {
   const hint = "write kubernetesVersion: '1.34' in the platform, with the version of the cluster";
-  return minor === MIN_KUBERNETES_MINOR
-    ? `${hint}, because the default is 1.${minor}. Without a platform, write Platform.onPrem({ kubernetesVersion: '1.34' }).applyTo(app) before the first chart`
-    : hint;
+  if (minor !== undefined) return { got: `Kubernetes 1.${minor}`, change: hint };
+  return {
+    got: 'no kubernetesVersion',
+    change: `${hint}, or write Platform.onPrem({ kubernetesVersion: '1.34' }).applyTo(app) before the first chart if there is no platform`,
+  };
+}
+
+/**
+ * Whether the manifests can use a feature of Kubernetes. With an unknown version they can't, because an older API
+ * server would drop its fields without an error.
+ */
+export function hasKubernetes({ kubernetesMinor }: Pick<SitePlan, 'kubernetesMinor'>, minor: number): boolean {
+  return (kubernetesMinor ?? MIN_KUBERNETES_MINOR) >= minor;
 }
 
 /**

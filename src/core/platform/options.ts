@@ -20,7 +20,7 @@ export interface PlatformOptions {
    * The oldest Kubernetes version to which the manifests are applied, such as `1.34`.
    * The manifests use no newer fields. Must be 1.27 or later.
    *
-   * @default '1.27', the oldest supported version
+   * @default - unknown: the manifests use only fields of 1.27, and no operator is refused for its minimum
    */
   readonly kubernetesVersion?: string;
 

@@ -1,5 +1,5 @@
 import { resolvePlatformDefaults } from './defaults';
-import { resolveKubernetesMinor, MIN_KUBERNETES_MINOR } from './kubernetes-version';
+import { resolveKubernetesMinor } from './kubernetes-version';
 import { resolveContainerLimits } from './limits';
 import { resolveNetworkOptions } from './network';
 import { NodeSize, PlatformOptions } from './options';
@@ -110,8 +110,7 @@ export function buildSitePlan(facts: PlatformFacts, options: PlatformOptions): S
   return {
     platform: facts.platform,
     ...(facts.region !== undefined && { region: facts.region }),
-    kubernetesMinor:
-      kubernetesVersion === undefined ? MIN_KUBERNETES_MINOR : resolveKubernetesMinor(kubernetesVersion, path),
+    kubernetesMinor: kubernetesVersion === undefined ? undefined : resolveKubernetesMinor(kubernetesVersion, path),
     zones: [...facts.zones],
     zoneLabel: facts.zoneLabel ?? ZONE_LABEL,
     hostLabel: facts.hostLabel ?? HOST_LABEL,

@@ -2,6 +2,7 @@ import { ApiObject } from 'cdk8s';
 import { IConstruct } from 'constructs';
 import { warn } from '../guarantees/message';
 import { hasToken } from '../props/tokens';
+import { addValidation } from '../guarantees/validation';
 
 /**
  * Warns at synthesis of replacements that no object contains. A new version of the library changes default images,
@@ -10,7 +11,7 @@ import { hasToken } from '../props/tokens';
 export function warnOfUnusedReplacements(root: IConstruct, path: string, images: Record<string, string>): void {
   let checked = false;
   const validate = () => {
-    if (checked) return [];
+    if (checked) return;
     checked = true;
     const manifests = root.node
       .findAll()
@@ -25,7 +26,6 @@ export function warnOfUnusedReplacements(root: IConstruct, path: string, images:
         change: 'remove it, or use the name that cdk8s-data images prints',
       });
     }
-    return [];
   };
-  root.node.addValidation({ validate });
+  addValidation(root, validate);
 }

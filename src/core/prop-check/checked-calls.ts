@@ -1,7 +1,9 @@
 import { Construct } from 'constructs';
 import { Call, Library, staticCall } from './library';
 import { checkCall, withOtherMistakes } from './mistakes';
-import { privateConstructorMessage } from './private-constructor';
+import { refusePrivateConstructor } from './private-constructor';
+import { raise } from '../guarantees/message';
+import { runUserCall } from '../guarantees/user-calls';
 import { trackWarnings } from '../guarantees/warning-log';
 import { recordCall } from '../program/recording';
 
@@ -31,8 +33,10 @@ export class CheckedCalls {
       construct: (target, args, newTarget) => {
         const bySubclass = newTarget !== proxy;
         const call = { ...staticCall(name, `new ${name}`, constructs ?? {}, args), bySubclass };
-        if (constructs === undefined) throw new Error(privateConstructorMessage(this.library, call));
-        return this.runChecked(call, undefined, () => Reflect.construct(target, args, bySubclass ? newTarget : target));
+        if (constructs === undefined) refusePrivateConstructor(this.library, call);
+        return this.runChecked(call, undefined, (given) =>
+          Reflect.construct(target, given, bySubclass ? newTarget : target),
+        );
       },
       get: (target, key, receiver) => {
         const value = Reflect.get(target, key, receiver);
@@ -70,8 +74,8 @@ export class CheckedCalls {
     const run = (object: unknown, args: unknown[]) => {
       if (Construct.isConstruct(object)) trackWarnings(object);
       const call = toCall(object, args);
-      const result = this.runChecked(call, isFactory ? undefined : (object as object), () =>
-        called.apply(object, args),
+      const result = this.runChecked(call, isFactory ? undefined : (object as object), (given) =>
+        called.apply(object, [...given]),
       );
       if (typeof result !== 'object' || result === null) return result;
       if (call.shape.gives !== undefined) this.wrapMethods(call.shape.gives, result);
@@ -85,14 +89,18 @@ export class CheckedCalls {
   }
 
   /** Runs a call only if all its arguments have the declared names and types. */
-  private runChecked<T>(call: Call, receiver: object | undefined, run: () => T): T {
-    checkCall(this.library, call);
-    const scope = call.args.find(Construct.isConstruct);
-    if (scope) trackWarnings(scope);
-    try {
-      return recordCall(this.library, call, receiver, run);
-    } catch (error) {
-      throw withOtherMistakes(this.library, call, error);
-    }
+  private runChecked<T>(call: Call, receiver: object | undefined, run: (args: Call['args']) => T): T {
+    const checkAndRun = () => {
+      checkCall(this.library, call);
+      const scope = call.args.find(Construct.isConstruct);
+      if (scope) trackWarnings(scope);
+      try {
+        return recordCall(this.library, call, receiver, () => run(call.args));
+      } catch (error) {
+        // A method can't be repeated, because it changes its object.
+        return raise(receiver ? error : withOtherMistakes(this.library, call, error, ({ args }) => run(args)));
+      }
+    };
+    return runUserCall(checkAndRun, receiver, call.callee, call.args);
   }
 }

@@ -36,14 +36,8 @@ export function suggestDeclaration(library: Library, call: Invocation): string |
       `const chart = new Chart(app, ${stringLiteralCode(chartId)}, { namespace: '${namespaceExample(chartId)}' });`,
     );
   }
-  return [...importStatements(code.join('\n')), '', ...code].join('\n');
-}
-
-/** Appends a program to a message. */
-export function withDeclaration(text: string, declaration?: string): string {
-  return declaration === undefined
-    ? text
-    : `${text}\n\nA whole declaration, with your values and examples for the rest:\n\n${declaration}\n`;
+  const title = 'A whole declaration, with your values and examples for the rest:';
+  return [title, '', ...importStatements(code.join('\n')), '', ...code, ''].join('\n');
 }
 
 /** Returns the call of the construct that takes the result of a factory. `args` are the construct's own arguments. */

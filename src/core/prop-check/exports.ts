@@ -1,6 +1,7 @@
 import { CheckedCalls } from './checked-calls';
 import { Library } from './library';
 import { Shapes } from './shapes';
+import { translateWith } from '../guarantees/python';
 
 let loadLibrary: (() => Library) | undefined;
 
@@ -15,6 +16,7 @@ export function definedLibrary(): Library | undefined {
  * checked.
  */
 export function defineExports(exports: object, loaders: Record<string, () => unknown>, shapes: () => Shapes): void {
+  translateWith(shapes);
   let library: Library | undefined;
   let calls: CheckedCalls | undefined;
   const exported = (name: string) => (Object.hasOwn(loaders, name) ? loaders[name]() : undefined);

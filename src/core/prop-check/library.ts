@@ -47,3 +47,10 @@ export function findPropsParameter(
   const position = types.length - 1;
   return Object.hasOwn(shapes.structs, types[position]) ? { position, struct: types[position] } : undefined;
 }
+
+/** Returns a copy of a call with another argument. */
+export function withArgument(call: Call, position: number, value: unknown): Call {
+  const args = [...call.args];
+  args[position] = value;
+  return { ...call, args };
+}

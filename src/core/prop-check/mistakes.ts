@@ -1,10 +1,12 @@
-import { Code, coerceToCode, formatAbbreviated, isObjectLiteral } from './code';
-import { findChartOfScope, neededProps, suggestDeclaration, withDeclaration } from './declaration';
+import { Construct } from 'constructs';
+import { coerceToCode, formatAbbreviated, isObjectLiteral } from './code';
+import { findChartOfScope, neededProps, suggestDeclaration } from './declaration';
 import { DECLARATION_EXAMPLES } from './declaration-examples';
-import { Call, Library, findPropsParameter } from './library';
-import { correctPropNames, findUnknownNames, UnknownName, withValueAtPath } from './unknown-names';
+import { findFurtherMistakes, withFix } from './further-mistakes';
+import { Call, Library, findPropsParameter, withArgument } from './library';
+import { correctPropNames, findUnknownNames, UnknownName } from './unknown-names';
 import { WrongValue, validateArgumentTypes } from './wrong-values';
-import { findErrorParts, formatMessage, Problem } from '../guarantees/message';
+import { createMistake, findMistake, formatMessage, Problem, refuse, refuseAll } from '../guarantees/message';
 import { chartNamespace, missingNamespaceError } from '../props/construct';
 import { formatPropCode } from '../props/values';
 
@@ -16,6 +18,7 @@ type Fix = Pick<Problem, 'problem' | 'change'>;
  */
 export function checkCall(library: Library, given: Call): void {
   const call = withDefaultProps(library, given);
+  checkScope(call);
   const misnamed = [...validateNames(library, call), ...validateArgumentCount(call)];
   const wrong = validateArgumentTypes(library, call);
   if (misnamed.length + wrong.length === 0) return;
@@ -33,18 +36,47 @@ export function checkCall(library: Library, given: Call): void {
     ...(needsDeclaration ? summarizeMissingProps(call, missing) : missing.map(withCallPath)),
     ...mistyped.map(withCallPath),
   ];
-  const text = [...problems.map(formatMessage), ...namespace].join('\n');
-  throw new Error(withDeclaration(text, needsDeclaration ? suggestDeclaration(library, call) : undefined));
+  refuseAll(
+    [...problems.map(formatMessage), ...namespace],
+    needsDeclaration ? suggestDeclaration(library, call) : undefined,
+  );
 }
 
-/** Returns the error of a call, with a whole declaration if its fix alone would lead to another error. */
-export function withOtherMistakes(library: Library, call: Call, thrown: unknown): unknown {
-  if (!isDeclaration(call)) return thrown;
+/**
+ * Returns the error of a call with its other mistakes, and with a whole declaration if its fix alone would lead to
+ * another error.
+ * @param repeat makes a call again with other arguments.
+ */
+export function withOtherMistakes(
+  library: Library,
+  call: Call,
+  thrown: unknown,
+  repeat: (call: Call) => void,
+): unknown {
+  const mistake = findMistake(thrown);
+  if (!mistake) return thrown;
   const namespace = validateNamespace(call);
-  const hinted = withHintedValue(library, call, thrown);
-  if (namespace.length === 0 && !(hinted !== call && needsMoreProps(library, hinted))) return thrown;
-  const lines = new Set([(thrown as Error).message, ...namespace]);
-  return new Error(withDeclaration([...lines].join('\n'), suggestDeclaration(library, hinted)));
+  const fixed = isDeclaration(call) ? withFix(library, call, mistake) : undefined;
+  const needsDeclaration = namespace.length > 0 || (fixed !== undefined && needsMoreProps(library, fixed));
+  const messages = [...mistake.messages, ...findFurtherMistakes(library, call, mistake, repeat), ...namespace];
+  if (!needsDeclaration && messages.length === mistake.messages.length) return thrown;
+  return createMistake({
+    messages,
+    appendix: needsDeclaration ? suggestDeclaration(library, fixed ?? call) : undefined,
+  });
+}
+
+/** Refuses an ID that its scope has already. The error of `constructs` would show the frames of this library. */
+function checkScope({ path, shape, args: [scope, id] }: Call): void {
+  const hasId = Object.keys(shape.takes ?? {})[1] === 'id' && typeof id === 'string' && path.endsWith(id);
+  if (hasId && Construct.isConstruct(scope) && scope.node?.tryFindChild(id)) {
+    refuse({
+      path,
+      what: 'id',
+      problem: `its scope has a construct '${id}' already`,
+      change: 'give one of them another ID',
+    });
+  }
 }
 
 /** Whether an error can end with a whole declaration for this call. */
@@ -146,21 +178,4 @@ function withCorrectedNames({ shapes }: Library, call: Call): Call {
   const given = props && call.args[props.position];
   if (!props || !isObjectLiteral(given)) return call;
   return withArgument(call, props.position, correctPropNames(shapes, call.type, props.struct, given));
-}
-
-/** Returns the call with the text that its own error suggests for a prop, such as the address of a jar for its path. */
-function withHintedValue(library: Library, call: Call, thrown: unknown): Call {
-  const { what, change = '' } = findErrorParts(thrown) ?? {};
-  const [, prop, code] = /write (\w+): ('[^']*'|\d+|\['.*'\])$/.exec(change) ?? [];
-  const props = findPropsParameter(library.shapes, call.shape);
-  const given = props && call.args[props.position];
-  if (prop === undefined || prop !== what || !isObjectLiteral(given) || !(prop in given)) return call;
-  const value = /^\d/.test(code) ? Number(code) : new Code(code);
-  return withArgument(call, props!.position, withValueAtPath(given, [prop], value));
-}
-
-function withArgument(call: Call, position: number, value: unknown): Call {
-  const args = [...call.args];
-  args[position] = value;
-  return { ...call, args };
 }

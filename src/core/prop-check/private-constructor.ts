@@ -1,12 +1,12 @@
 import { Construct } from 'constructs';
 import { callsReturning, isObjectLiteral } from './code';
-import { enclosingConstructCall, suggestDeclaration, withDeclaration } from './declaration';
+import { enclosingConstructCall, suggestDeclaration } from './declaration';
 import { DECLARATION_EXAMPLES } from './declaration-examples';
 import { Call, Library, findPropsParameter } from './library';
-import { formatMessage } from '../guarantees/message';
+import { formatMessage, refuseAll } from '../guarantees/message';
 
-/** Returns the message for a call of a private constructor, which only programs without type checks can make. */
-export function privateConstructorMessage(library: Library, call: Call): string {
+/** Throws for a call of a private constructor, which only programs without type checks can make. */
+export function refusePrivateConstructor(library: Library, call: Call): void {
   const { path, type, args } = call;
   const usedBy = DECLARATION_EXAMPLES[type]?.passedTo;
   const problem = Construct.isConstruct(args[0])
@@ -18,7 +18,7 @@ export function privateConstructorMessage(library: Library, call: Call): string 
     ? `write new ${usedBy.construct}() with ${usedBy.prop}: ${alternatives}`
     : `use ${alternatives || 'the method that returns it'}`;
   const text = formatMessage({ path, what: `new ${type}`, problem, change });
-  return withDeclaration(text, usedBy && suggestFactoryDeclaration(library, call));
+  refuseAll([text], usedBy && suggestFactoryDeclaration(library, call));
 }
 
 /** Divides the user's props between the factory that has most of them and the construct that takes its result. */

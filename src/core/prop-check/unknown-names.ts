@@ -4,6 +4,7 @@ import { findSimilarProp, fitsType, isGiven, NestedStruct, nestedStructs, Prop, 
 import { Shapes } from './shapes';
 import { findReplacements, suggestCorrections, Suggestions } from './suggestions';
 import { isStruct } from './type-mismatches';
+import { withoutUndefined } from '../plan/absent';
 
 /** A name in a declaration that is not a prop of the library. */
 export interface UnknownName {
@@ -80,7 +81,7 @@ export function withValueAtPath(
   value: unknown,
 ): Record<string, any> {
   const inner = (props as Record<string, unknown>)[name] ?? {};
-  if (rest.length === 0) return { ...props, [name]: value };
+  if (rest.length === 0) return withoutUndefined({ ...props, [name]: value });
   return isObjectLiteral(inner) ? { ...props, [name]: withValueAtPath(inner, rest, value) } : props;
 }
 

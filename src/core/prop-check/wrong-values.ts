@@ -2,7 +2,7 @@ import { formatAbbreviated, coerceToCode, formatWithType, exampleCode } from './
 import { Invocation, Library } from './library';
 import { Shapes } from './shapes';
 import { findTypeMismatches, isPrimitive, PRIMITIVES, TypedValue } from './type-mismatches';
-import { InvalidValue, findErrorParts } from '../guarantees/message';
+import { InvalidValue, findMistake } from '../guarantees/message';
 import { commandCode, stringLiteralCode } from '../props/hint-code';
 import { formatPropCode } from '../props/values';
 
@@ -72,7 +72,7 @@ function describeValueAndFix(
     const hidden = Array.isArray(value) ? 'a list with texts' : 'a text';
     return { got: isHidden ? hidden : got, expected, change: formatHint(exampleCode(library, type)) };
   } catch (error) {
-    const tooOld = findErrorParts(error) as InvalidValue | undefined;
+    const tooOld = findMistake(error)?.parts as InvalidValue | undefined;
     if (tooOld === undefined) throw error;
     return { got, expected: tooOld.expected, change: tooOld.change };
   }

@@ -20,8 +20,13 @@ export function chartNamespace(chart: Chart): string | undefined {
 
 /** Returns the namespace of the construct's chart. @throws if it has none */
 export function requireChartNamespace(construct: Construct): string {
+  const { path, scopes } = construct.node;
+  if (!scopes.some(Chart.isChart)) {
+    const change = "pass new Chart(app, 'orders', { namespace: 'orders' }) or a construct in it";
+    refuse({ path, what: 'scope', problem: 'it is in no chart', change });
+  }
   const chart = Chart.of(construct);
-  return chartNamespace(chart) ?? refuse(missingNamespaceError(construct.node.path, chart));
+  return chartNamespace(chart) ?? refuse(missingNamespaceError(path, chart));
 }
 
 /** Returns the error of a construct whose chart has no namespace. */

@@ -79,7 +79,7 @@ export class CertManager extends Construct implements IInstalledOperator {
   }
 
   /** @internal */
-  public _checkKubernetes(path: string, minor: number): void {
+  public _checkKubernetes(path: string, minor?: number): void {
     checkKubernetes(path, minor, this.installation.instance);
   }
 

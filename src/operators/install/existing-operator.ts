@@ -47,7 +47,7 @@ export class ExistingOperator implements IInstalledOperator {
     checkWatches(path, namespaceName, this.instance);
   }
 
-  public _checkKubernetes(path: string, minor: number): void {
+  public _checkKubernetes(path: string, minor?: number): void {
     checkKubernetes(path, minor, this.instance);
   }
 }

@@ -1,4 +1,4 @@
-import { warn } from '../../core/guarantees/message';
+import { describeProblem, findMistake, raise, warn } from '../../core/guarantees/message';
 import { SitePlan } from '../../core/plan';
 import { InheritedProps, withPlatformDefaults } from '../../core/platform/defaults';
 
@@ -30,7 +30,8 @@ export function withSupportedDefaults<Props extends InheritedProps>(
       render(next);
       supported = next;
     } catch (error) {
-      const reason = (error as Error).message.replace(`${path}: `, '').replace(/\. [A-Z].*/, '');
+      const parts = findMistake(error)?.parts ?? raise(error);
+      const reason = `${parts.what}: ${describeProblem(parts)}`;
       const change = 'set it in another way, or give this operator a platform without it';
       warn('operator/default-not-applied', {
         path,

@@ -28,6 +28,7 @@ import { CatalogueEntry, findReleaseSource } from '../vendor/entry';
 import { ReleasePart, RELEASE_PARTS } from '../vendor/parts';
 import { readRelease } from '../vendor/release';
 import { pruneProtectedCrds, renderVendoredRelease } from '../vendor/render';
+import { addValidation } from '../../core/guarantees/validation';
 
 /** The settings that an operator's folder derives from the props. */
 export interface InstallSettings extends Pick<OperatorInstance, 'watched' | 'excluded'> {
@@ -363,20 +364,19 @@ function requireCertManager(
   }
   certManager?._checkWatches(path, namespaceName);
   if (certManager) return;
-  scope.node.addValidation({
-    validate: () =>
-      (installedByApp.get(root) ?? []).some(({ instance }) => instance.entry.name === CERT_MANAGER)
-        ? []
-        : [
-            formatMessage({
-              path,
-              what: 'certManager',
-              got: 'none in this app',
-              expected: `cert-manager, which issues the certificates of ${entry.name} ${version}`,
-              change,
-            }),
-          ],
-  });
+  addValidation(scope, () =>
+    (installedByApp.get(root) ?? []).some(({ instance }) => instance.entry.name === CERT_MANAGER)
+      ? []
+      : [
+          formatMessage({
+            path,
+            what: 'certManager',
+            got: 'none in this app',
+            expected: `cert-manager, which issues the certificates of ${entry.name} ${version}`,
+            change,
+          }),
+        ],
+  );
 }
 
 /**

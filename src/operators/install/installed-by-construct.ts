@@ -46,7 +46,7 @@ export abstract class InstalledOperator extends Construct implements IInstalledO
   }
 
   /** @internal */
-  public _checkKubernetes(path: string, minor: number): void {
+  public _checkKubernetes(path: string, minor?: number): void {
     checkKubernetes(path, minor, this._instance);
   }
 

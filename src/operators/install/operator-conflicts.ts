@@ -1,6 +1,7 @@
 import { Construct, IConstruct } from 'constructs';
 import { formatMessage } from '../../core/guarantees/message';
 import { IInstalledOperator } from '../../render/operator/installed-operator';
+import { addValidation } from '../../core/guarantees/validation';
 
 /** An operator that the app installs, or that runs one of its workloads. */
 interface OperatorUse {
@@ -29,26 +30,24 @@ export function registerManagingOperator(
 ): void {
   const { path, root } = scope.node;
   registerUse(scope, { path, operator, workloadNamespace });
-  scope.node.addValidation({
-    validate: () => {
-      const other = usesByApp
-        .get(root)!
-        .find(
-          (one) =>
-            one.path !== path && coversNamespace(one, workloadNamespace) && isOtherInstallation(one.operator, operator),
-        );
-      return other
-        ? [
-            formatMessage({
-              path,
-              what: 'operator',
-              got: `${describeOperator(operator)}, and ${other.path} has ${describeOperator(other.operator)}, which also watches ${workloadNamespace}`,
-              expected: "only one for each namespace, because two would revert each other's changes",
-              change: 'give both the same operator, or change the namespaces that one of them watches',
-            }).replace(`${path}: `, ''),
-          ]
-        : [];
-    },
+  addValidation(scope, () => {
+    const other = usesByApp
+      .get(root)!
+      .find(
+        (one) =>
+          one.path !== path && coversNamespace(one, workloadNamespace) && isOtherInstallation(one.operator, operator),
+      );
+    return other
+      ? [
+          formatMessage({
+            path,
+            what: 'operator',
+            got: `${describeOperator(operator)}, and ${other.path} has ${describeOperator(other.operator)}, which also watches ${workloadNamespace}`,
+            expected: "only one for each namespace, because two would revert each other's changes",
+            change: 'give both the same operator, or change the namespaces that one of them watches',
+          }).replace(`${path}: `, ''),
+        ]
+      : [];
   });
 }
 

@@ -1,5 +1,5 @@
 import { refuse, warn } from '../../core/guarantees/message';
-import { suggestDeclaringVersion } from '../../core/platform/kubernetes-version';
+import { describeVersionGap } from '../../core/platform/kubernetes-version';
 import { formatValue } from '../../core/props/values';
 import { compareVersions, minorOf, withoutVPrefix } from '../../core/props/version';
 import { UNPROVEN_ANNOTATION } from '../../render/builtin/annotations/accepted-risks';
@@ -70,20 +70,20 @@ export function checkWatches(
   });
 }
 
-/** @throws if this version of the operator needs a newer Kubernetes than `1.<minor>` */
+/** @throws if this version of the operator needs a newer Kubernetes than `1.<minor>`, which is undefined if it is unknown */
 export function checkKubernetes(
   path: string,
-  minor: number,
+  minor: number | undefined,
   { entry, version }: Pick<OperatorInstance, 'entry' | 'version'>,
 ): void {
   const minMinor = findReleaseSource(entry, version)!.minKubernetesMinor;
-  if (minor >= minMinor) return;
+  if (minor === undefined || minor >= minMinor) return;
   refuse({
     path,
     what: 'kubernetesVersion',
-    got: `1.${minor}`,
     expected: `1.${minMinor} or later, which ${entry.constructName} ${version} requires`,
-    change: suggestDeclaringVersion(minor),
+    got: `1.${minor}`,
+    change: describeVersionGap(minor).change,
   });
 }
 
@@ -107,10 +107,12 @@ export function flagUntestedVersion(path: string, entry: CatalogueEntry, version
     const problem = hasRun
       ? `${text} is not covered by this library's tests`
       : `no version of ${name} has run with this library's manifests`;
-    warn(
-      'version/untested',
-      `${path}: version: ${problem}. The manifests follow ${checkedVersions.join(', ')}. Test it before you use it in production.`,
-    );
+    warn('version/untested', {
+      path,
+      what: 'version',
+      problem: `${problem}. The manifests follow ${checkedVersions.join(', ')}`,
+      change: 'test it before you use it in production',
+    });
   }
   return isChecked ? {} : { [UNPROVEN_ANNOTATION]: text };
 }

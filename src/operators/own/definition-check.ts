@@ -8,6 +8,7 @@ import { formatSchemaValue } from './validate-value';
 import { walkSchema } from './walk';
 import { formatMessage } from '../../core/guarantees/message';
 import { isObjectName } from '../../core/props/object-name';
+import { describeVersionGap, hasKubernetes } from '../../core/platform/kubernetes-version';
 
 /*
  * Checks for definitions that the API server would refuse, or accept but never establish.
@@ -39,7 +40,7 @@ export function validateDefinitions(
   group: string | undefined,
   approval: string | undefined,
   allResources: ResolvedResource[],
-  kubernetesMinor: number,
+  kubernetesMinor?: number,
 ): string[] {
   // only the API server checks definitions that another program generated
   const resources = allResources.filter(({ importedCrd }) => !importedCrd);
@@ -110,7 +111,7 @@ function validateUniqueNames(resources: ResolvedResource[]): Finding[] {
   );
 }
 
-function validateResource(resource: ResolvedResource, kubernetesMinor: number): Finding[] {
+function validateResource(resource: ResolvedResource, kubernetesMinor?: number): Finding[] {
   const { group, kind, plural, singular, shortNames, categories, versions } = resource;
   const findings: Finding[] = [];
   const requireDnsLabel = (what: string, name: string) => {
@@ -184,7 +185,7 @@ function validateResource(resource: ResolvedResource, kubernetesMinor: number): 
   return [...findings, ...versions.flatMap((version) => validateVersion(resource, version, kubernetesMinor))];
 }
 
-function validateVersion({ kind }: ResolvedResource, version: ResourceVersion, kubernetesMinor: number): Finding[] {
+function validateVersion({ kind }: ResolvedResource, version: ResourceVersion, kubernetesMinor?: number): Finding[] {
   const ofVersion = `of ${kind} ${version.name}`;
   const { deprecationWarning: warning, scale, selectableFields = [] } = version.declared;
   const root = Schema.object({ spec: version.spec, status: version.status });
@@ -228,12 +229,13 @@ function validateVersion({ kind }: ResolvedResource, version: ResourceVersion, k
       change: 'remove some, and use labels instead',
     });
   }
-  if (selectableFields.length > 0 && kubernetesMinor < MINOR_WITH_SELECTABLE_FIELDS) {
+  if (selectableFields.length > 0 && !hasKubernetes({ kubernetesMinor }, MINOR_WITH_SELECTABLE_FIELDS)) {
+    const { got, change } = describeVersionGap(kubernetesMinor);
     findings.push({
       what: `selectableFields ${ofVersion}`,
-      got: `Kubernetes 1.${kubernetesMinor}`,
+      got,
       expected: `1.${MINOR_WITH_SELECTABLE_FIELDS} or later, because older API servers drop these fields`,
-      change: 'correct the kubernetesVersion of the platform, or remove selectableFields',
+      change: `${change}, or remove selectableFields`,
     });
   }
   if (scale) {

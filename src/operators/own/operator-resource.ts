@@ -5,11 +5,12 @@ import { preferredServedVersion, ResolvedResource, ResourceVersion } from './def
 import { Schema } from './schema';
 import { typescriptModule } from './typescript';
 import { validateValue, ValueError } from './validate-value';
-import { formatMessage, refuse, formatProblemAndFix } from '../../core/guarantees/message';
+import { formatMessage, refuse, refuseAll } from '../../core/guarantees/message';
 import { nearestWord } from '../../core/guarantees/nearest';
 import { PlannedObject } from '../../core/manifests/write/planned-object';
 import { chartNamespace, resolveConstructName } from '../../core/props/construct';
 import { isObjectName } from '../../core/props/object-name';
+import { addValidation } from '../../core/guarantees/validation';
 
 /**
  * Options of a custom resource.
@@ -87,18 +88,14 @@ export class OperatorResource {
     const namespace = resourceScope === ResourceScope.CLUSTER ? undefined : this.resolveNamespace(path, scope);
     const { value, errors } = validateValue(version.spec, options.spec, 'spec');
     const problems = errors.length > 0 ? errors : validateNulls(version.spec, value, 'spec');
-    if (problems.length > 0) {
-      throw new Error(problems.map(({ path: what, ...rest }) => formatMessage({ path, what, ...rest })).join('\n'));
-    }
+    refuseAll(problems.map(({ path: what, ...rest }) => formatMessage({ path, what, ...rest })));
     const object = new PlannedObject(scope, id, {
       apiVersion: `${group}/${version.name}`,
       kind,
       metadata: { name, namespace, labels: options.labels, annotations: options.annotations },
       spec: value,
     });
-    object.node.addValidation({
-      validate: () => (object.patchCount === 0 ? [] : validatePatchedSpec(object, version)),
-    });
+    addValidation(object, () => (object.patchCount === 0 ? [] : validatePatchedSpec(object, version)));
     return object;
   }
 
@@ -147,8 +144,8 @@ export class OperatorResource {
 }
 
 function validatePatchedSpec(object: PlannedObject, version: ResourceVersion): string[] {
-  return validateValue(version.spec, object.toJson().spec, 'spec').errors.map(
-    (error) => `${error.path}: ${formatProblemAndFix(error)} (after a patch)`,
+  return validateValue(version.spec, object.toJson().spec, 'spec').errors.map((error) =>
+    formatMessage({ ...error, path: object.node.path, what: `${error.path} after a patch` }),
   );
 }
 

@@ -12,7 +12,7 @@ import { userRoles } from './user-roles';
 import { Certificates, secretNameForCertificate } from '../../core/certificates/certificates';
 import { WorkloadCertificates } from '../../core/certificates/workload-certificates';
 import { fixedDeclaration } from '../../core/guarantees/declaration';
-import { refuse, createWarnOnce } from '../../core/guarantees/message';
+import { refuse, refuseAll, warn } from '../../core/guarantees/message';
 import { nearestWord } from '../../core/guarantees/nearest';
 import { verifyPlan } from '../../core/guarantees/verify';
 import { UsageError } from '../../core/manifests/read/usage-error';
@@ -28,6 +28,7 @@ import { workloadLabels } from '../../render/builtin/names';
 import { withPodOptions } from '../../render/pod-options';
 import { validateObjectSizes } from '../../render/size-limits';
 import { addUniqueNameValidation } from '../../render/unique-names';
+import { addValidation } from '../../core/guarantees/validation';
 
 /** k8s.io/api, apiextensions/v1, KubeAPIApprovedAnnotation. */
 const API_APPROVED_ANNOTATION = 'api-approved.kubernetes.io';
@@ -40,7 +41,8 @@ function readGeneratedCrds(path: string, files: string[]): ResolvedResource[] {
   try {
     return readDefinitions(files, 'definitions');
   } catch (error) {
-    throw error instanceof UsageError ? new Error(`${path}: ${error.message}`) : error;
+    if (!(error instanceof UsageError)) throw error;
+    return refuse({ ...error.parts, path, what: `${error.parts.path}: ${error.parts.what}` });
   }
 }
 
@@ -57,7 +59,6 @@ export class Operator extends Construct {
   private readonly resources: ResolvedResource[];
   private readonly resolvedWatches?: string[];
   private readonly workload: BuiltinWorkload;
-  private readonly warnOnce = createWarnOnce();
   private readonly clusterObjects: PlannedObject[] = [];
   private readonly certificates?: WorkloadCertificates;
 
@@ -154,7 +155,7 @@ export class Operator extends Construct {
       }
     }
     addUniqueNameValidation(this);
-    this.node.addValidation({ validate: () => this.validateObjects() });
+    addValidation(this, () => this.validateObjects());
   }
 
   /** The plan of the controller, as plain data. @internal */
@@ -195,7 +196,7 @@ export class Operator extends Construct {
     );
   }
 
-  private checkResources({ group, apiApproval, controller }: OperatorProps, kubernetesMinor: number): void {
+  private checkResources({ group, apiApproval, controller }: OperatorProps, kubernetesMinor?: number): void {
     const path = this.node.path;
     if (this.resources.length === 0) {
       refuse({ path, what: 'resources', got: 'none', expected: 'one custom resource or more', change: 'declare one' });
@@ -211,8 +212,7 @@ export class Operator extends Construct {
         change: `did you mean ${nearestWord(unknownKind, kinds).word}?`,
       });
     }
-    const findings = validateDefinitions(path, group, apiApproval, this.resources, kubernetesMinor);
-    if (findings.length > 0) throw new Error(findings.join('\n'));
+    refuseAll(validateDefinitions(path, group, apiApproval, this.resources, kubernetesMinor));
     registerResourceNames(this, this.resources);
     const converting = this.resources.find(({ hasConversionWebhook }) => hasConversionWebhook);
     if (converting && !controller.webhook) {
@@ -251,10 +251,9 @@ export class Operator extends Construct {
   private validateObjects(): string[] {
     const { path } = this.node;
     const sizes = validateObjectSizes(this);
-    for (const warning of sizes.warnings) this.warnOnce('object/too-large', warning);
+    for (const warning of sizes.warnings) warn('object/too-large', warning);
     const unpatched = this.workloadPlan;
     const declaration = { ...fixedDeclaration(unpatched), acceptsRisks: false };
-    const errors = [...verifyPlan(this.workload.readBack(), path, { declaration, unpatched }).errors, ...sizes.errors];
-    return errors.map((error) => error.replace(`${path}: `, ''));
+    return [...verifyPlan(this.workload.readBack(), path, { declaration, unpatched }).errors, ...sizes.errors];
   }
 }

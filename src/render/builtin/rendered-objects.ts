@@ -4,6 +4,7 @@ import { Manifest } from './manifest';
 import { refuse } from '../../core/guarantees/message';
 import { memoize } from '../../core/manifests/lookups';
 import { PlannedObject } from '../../core/manifests/write/planned-object';
+import { addValidation } from '../../core/guarantees/validation';
 
 /** The kinds of objects that outlive a run and are shared by all runs of the same job. */
 const CROSS_RUN_KINDS = ['ServiceAccount', 'PersistentVolumeClaim'];
@@ -98,9 +99,8 @@ export class RenderedObjects {
         if (!added.includes(key)) this.add(manifest);
       }
       added = [...manifests.keys()];
-      return [];
     };
-    this.scope.node.addValidation({ validate });
+    addValidation(this.scope, validate);
   }
 
   /** Creates the object for a manifest. `lateName` returns its final name at synthesis, such as one with a hash. */

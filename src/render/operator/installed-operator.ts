@@ -31,5 +31,5 @@ export interface IInstalledOperator {
    * @throws if the version is not supported
    * @internal
    */
-  _checkKubernetes(path: string, minor: number): void;
+  _checkKubernetes(path: string, minor?: number): void;
 }

@@ -33,7 +33,7 @@ export function resolveWorkDistribution(path: string, parallelism: number, optio
       path,
       what: 'parallelism',
       problem: `${parallelism} exceeds maxParallelism, which is ${maxParallelism}`,
-      change: `write parallelism: ${maxParallelism}${parallelism > MAX_KEY_GROUPS ? '' : `, or, if there is no state yet, maxParallelism: ${Math.min(MAX_KEY_GROUPS, suggestedKeyGroups)}`}`,
+      change: `write parallelism: ${maxParallelism}${parallelism > MAX_KEY_GROUPS ? '' : `, or write maxParallelism: ${Math.min(MAX_KEY_GROUPS, suggestedKeyGroups)} if there is no state yet`}`,
     });
   }
   const slotsPerWorker = checkCountUpTo(path, 'slotsPerWorker', options.slotsPerWorker ?? 1, MAX_SLOTS);

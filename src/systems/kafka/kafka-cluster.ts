@@ -27,7 +27,7 @@ import { derivedReplication, replicationConflicts } from './settings/replication
 import { resolveKafkactlImage } from './setup/kafkactl';
 import { resolveDrainingBrokers } from './setup/rebalance';
 import { loginsTask, TaskContext, topicsTask, usersTask } from './setup/tasks';
-import { refuse, warn, createWarnOnce } from '../../core/guarantees/message';
+import { refuse, warn } from '../../core/guarantees/message';
 import { ConflictPlan, Credentials, GuaranteeFacts } from '../../core/plan';
 import { dnsName } from '../../core/platform/network';
 import { suggestValidSpelling } from '../../core/props/hint-code';
@@ -44,6 +44,7 @@ import { ClusterProps, DevelopmentClusterProps } from '../../workloads/cluster/c
 import { DataCluster } from '../../workloads/cluster/data-cluster';
 import { developmentResources, MemberSize, withDevelopmentDefaults } from '../../workloads/cluster/development';
 import { asClusterEngine } from '../../workloads/cluster/library-engine';
+import { addValidation } from '../../core/guarantees/validation';
 
 /** The smallest memory that server/memory.ts accepts. */
 const DEVELOPMENT_SIZE: MemberSize = { cpuMillis: 50, memoryMebibytes: 768 };
@@ -117,7 +118,6 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
   private readonly revokedPrincipals: string[] = [];
   private warnedOfUnreachable = false;
   private hasLoginsTask = false;
-  private readonly warnOnce = createWarnOnce();
   private readonly guarantees: GuaranteeFacts;
   private readonly kafkaVersion: string;
   private readonly plaintext: boolean;
@@ -163,8 +163,8 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
         );
       },
     });
-    this.node.addValidation({ validate: () => this.warnOfUnreachableUsers() });
-    this.node.addValidation({ validate: () => this.warnOfClosedListeners() });
+    addValidation(this, () => this.warnOfUnreachableUsers());
+    addValidation(this, () => this.warnOfClosedListeners());
     this._clients = new KafkaClients(this, this.users, {
       imageVersion: this.kafkaVersion,
       guarantees: this.guarantees,
@@ -409,31 +409,30 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
     );
   }
 
-  private warnOfClosedListeners(): string[] {
+  private warnOfClosedListeners(): void {
     for (const { name, port, externalAccess } of this.resolvedListeners) {
       if (externalAccess || this.users.clients.isPortOpen(port)) continue;
-      this.warnOnce('kafka/closed-listener', {
+      warn('kafka/closed-listener', {
         path: this.node.path,
         what: 'addedListeners',
         problem: `the network policies admit no client to the listener '${name}'`,
         change: `call admitToListener(peer, '${name}')`,
       });
     }
-    return [];
   }
 
   /**
    * Warns about users that can connect neither from outside nor from inside. This is no error, because their
    * declaration is valid.
    */
-  private warnOfUnreachableUsers(): string[] {
+  private warnOfUnreachableUsers(): void {
     const users = this.users.all.filter(
       (user) =>
         this.resolvedExternalAccess && user.authentication.password !== this.resolvedExternalAccess._requiresPassword,
     );
-    if (users.length === 0 || this.warnedOfUnreachable || this.users.clients.isPortOpenFor(users[0])) return [];
+    if (users.length === 0 || this.warnedOfUnreachable || this.users.clients.isPortOpenFor(users[0])) return;
     const credentials = users[0].authentication.password ? Credentials.PASSWORD : Credentials.CERTIFICATE;
-    if (this.resolvedListeners.map(listenerCredentials).includes(credentials)) return [];
+    if (this.resolvedListeners.map(listenerCredentials).includes(credentials)) return;
     this.warnedOfUnreachable = true;
     const {
       userName,
@@ -445,7 +444,6 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
       problem: `no client can log in as this user, because externalAccess does not accept ${authenticationCode(password)} and no pod is admitted for it`,
       change: `give the user ${authenticationCode(!password)}, or write authentication: ${authenticationCode(password)} in externalAccess, or call admit() for the pods of the client`,
     });
-    return [];
   }
 
   private checkIsNotRevoked({ principal }: KafkaUser): void {

@@ -34,7 +34,7 @@ export function batchPlan(request: BatchRequest, application: Application): Work
       what: 'pods.sidecars',
       problem: "a sidecar would keep the driver's pod running after the program has ended",
       change:
-        "give it restartPolicy: 'Always', so that it ends with the driver, or move it to executorPods of the application",
+        "give it restartPolicy: 'Always', so that it ends with the driver, and the platform a kubernetesVersion of 1.29 or later, or move it to executorPods of the application",
     });
   }
   const plan = sparkPlan(

@@ -48,6 +48,7 @@ import { DataStorage } from '../../workloads/cluster/data-storage';
 import { MemberSize, withDevelopmentDefaults } from '../../workloads/cluster/development';
 import { asClusterEngine } from '../../workloads/cluster/library-engine';
 import { memberAddresses } from '../../workloads/cluster/members/addresses';
+import { addValidation } from '../../core/guarantees/validation';
 
 const DEVELOPMENT_SIZE: MemberSize = { cpuMillis: 50, memoryMebibytes: 128 };
 
@@ -152,11 +153,9 @@ export class ValkeyCluster extends DataCluster implements IValkeyCluster {
     this.users.ensureUsersTask();
     const notifications = props.config?.['notify-keyspace-events'];
     if (notifications !== undefined) {
-      const validate = () => {
-        checkNotifications(this.node.path, this.users.all, notifications, databaseCount(props));
-        return [];
-      };
-      this.node.addValidation({ validate });
+      addValidation(this, () =>
+        checkNotifications(this.node.path, this.users.all, notifications, databaseCount(props)),
+      );
     }
   }
 

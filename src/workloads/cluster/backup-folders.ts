@@ -1,9 +1,10 @@
 import { IConstruct } from 'constructs';
-import { formatMessage, createWarnOnce, refuse } from '../../core/guarantees/message';
+import { formatMessage, refuse, warn } from '../../core/guarantees/message';
 import { memoize } from '../../core/manifests/lookups';
 import { ObjectStoreRequest, WorkloadPlan } from '../../core/plan';
 import { Platform } from '../../core/platform/platform';
 import { Renderer } from '../../render/renderer';
+import { addValidation } from '../../core/guarantees/validation';
 
 /** A folder of a store. */
 interface Location {
@@ -48,14 +49,10 @@ export function checkBackupFolders(scope: IConstruct, plan: WorkloadPlan, render
   }
   if (restore) {
     const reader = { path, format, source: locate(restore.store, restore.store.path, restore.source) };
-    const warnOnce = createWarnOnce();
     // The cluster that writes the backups may be declared later.
-    scope.node.addValidation({
-      validate: () => {
-        const warning = otherFormatWarning(reader, backupWritersOfApp(root));
-        if (warning) warnOnce('restore/other-format', warning);
-        return [];
-      },
+    addValidation(scope, () => {
+      const warning = otherFormatWarning(reader, backupWritersOfApp(root));
+      if (warning) warn('restore/other-format', warning);
     });
   }
 }

@@ -60,6 +60,7 @@ import { selectorLabels, serviceHosts, workloadLabels } from '../../render/built
 import { passwordsTask } from '../../render/builtin/tasks/passwords';
 import { PlannedWorkload } from '../../render/planned-workload';
 import { Renderer } from '../../render/renderer';
+import { addValidation } from '../../core/guarantees/validation';
 
 /**
  * The core construct for a data system, such as Kafka, on built-in Kubernetes objects or with an operator. You declare
@@ -326,7 +327,11 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
     const setupTask = () => resolveSetupTask(this.ownEngineClients?.all ?? []);
     if (base.setupTask) this._addTask(base.setupTask.name, () => setupTask()!);
     // An engine without that task may depend on its clients too.
-    else this.node.addValidation(oncePerSynthesis(() => void setupTask()));
+    else
+      addValidation(
+        this,
+        oncePerSynthesis(() => void setupTask()),
+      );
   }
 
   private clientsOfOwnEngine(method: string): OwnEngineClients {

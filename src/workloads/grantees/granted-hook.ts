@@ -1,9 +1,10 @@
 import { ApiObject, Chart } from 'cdk8s';
-import { createWarnOnce } from '../../core/guarantees/message';
+import { warn } from '../../core/guarantees/message';
 import type * as k8s from '../../core/manifests/k8s';
 import { podTemplatesIn } from '../../core/manifests/pod-specs';
 import { asItems, asMap } from '../../core/manifests/value';
 import { MANAGED_BY_LABEL, MANAGED_BY_VALUE } from '../../render/builtin/names';
+import { addValidation } from '../../core/guarantees/validation';
 
 /*
  * Argo CD runs Helm's hooks `pre-install` and `pre-upgrade` before it applies any other object of their Application,
@@ -50,13 +51,9 @@ export function markDeployedSeparately(chart: Chart, toolRunsHooks: boolean): vo
  * and its layout are known.
  */
 export function unblockHookAtSynthesis(object: ApiObject): void {
-  const warn = createWarnOnce();
-  object.node.addValidation({
-    validate: () => {
-      const problem = unblockHook(object);
-      if (problem) warn('grant/hook-order', { path: object.node.path, what: 'hook', ...problem });
-      return [];
-    },
+  addValidation(object, () => {
+    const problem = unblockHook(object);
+    if (problem) warn('grant/hook-order', { path: object.node.path, what: 'hook', ...problem });
   });
 }
 

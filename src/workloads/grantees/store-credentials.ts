@@ -8,6 +8,7 @@ import { groupByKeys, memoize } from '../../core/manifests/lookups';
 import { oncePerSynthesis } from '../../core/manifests/write/single-validation';
 import { ObjectStoreKind, ObjectStoreRequest } from '../../core/plan';
 import { storeUrl } from '../../core/store/variables';
+import { addValidation } from '../../core/guarantees/validation';
 
 /* A store can't tell apart the clients that have the same keys or identity, so each has the permissions of all. */
 
@@ -38,7 +39,10 @@ const IDENTITY_OPTIONS: Record<ObjectStoreKind, string> = {
 
 const accessesOfApp = memoize((app: IConstruct) => {
   const accesses: StoreAccess[] = [];
-  app.node.addValidation(oncePerSynthesis(() => checkNobodyGetsMore(accesses)));
+  addValidation(
+    app,
+    oncePerSynthesis(() => checkNobodyGetsMore(accesses)),
+  );
   return accesses;
 });
 

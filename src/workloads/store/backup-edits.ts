@@ -24,7 +24,7 @@ export function backupEdits<Options extends { readonly backup?: DeclaredBackup }
     if (backup.schedule !== undefined) lists.push([edit(fix`remove backup.schedule`, { schedule: undefined })]);
     lists.push(
       SPEEDS_MIB.map((speed) =>
-        edit(fix`write backup.speed: Size.mebibytes(${speed}) if you measure that for backups and restores`, {
+        edit(fix`write backup: { speed: Size.mebibytes(${speed}) } if you measure that for backups and restores`, {
           speed: Size.mebibytes(speed),
         }),
       ),

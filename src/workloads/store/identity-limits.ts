@@ -11,6 +11,7 @@ import { Grantee } from '../grantees/grantee';
 import { belongsToLibrary, CallSite, isHelmTest } from '../grantees/grantees';
 import { changePodTemplates, KINDS_WITHOUT_PODS, objectNamespace } from '../grantees/pod-templates';
 import { refuseUnlessGrantAccepts } from '../grantees/store-risks';
+import { addValidation } from '../../core/guarantees/validation';
 
 /* A cloud gives the identity of a ServiceAccount to all containers of all pods that use it. */
 
@@ -38,7 +39,8 @@ const SKIP_ANNOTATIONS: Partial<Record<ObjectStoreKind, { readonly key: string; 
 /** The grants of each object of an app. */
 const grantsOfApp = memoize((app: IConstruct) => {
   const grantsByObject = new Map<ApiObject, IdentityGrant[]>();
-  app.node.addValidation(
+  addValidation(
+    app,
     oncePerSynthesis(() => {
       for (const grants of grantsByObject.values()) checkContainers(grants);
       checkAccountsAreNotShared(app, grantsByObject);

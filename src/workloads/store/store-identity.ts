@@ -1,6 +1,6 @@
 import { ApiObject } from 'cdk8s';
 import { IConstruct } from 'constructs';
-import { formatMessage, refuse, createWarnOnce } from '../../core/guarantees/message';
+import { formatMessage, refuse, warn } from '../../core/guarantees/message';
 import type * as k8s from '../../core/manifests/k8s';
 import { groupByKeys, memoize } from '../../core/manifests/lookups';
 import { podTemplatesIn } from '../../core/manifests/pod-specs';
@@ -11,6 +11,7 @@ import { isObjectName } from '../../core/props/object-name';
 import { Grantee, GranteeContainer } from '../grantees/grantee';
 import { CallSite } from '../grantees/grantees';
 import { changePodTemplates } from '../grantees/pod-templates';
+import { addValidation } from '../../core/guarantees/validation';
 
 /*
  * Clouds bind an identity to a ServiceAccount. The pods of a granted workload keep their ServiceAccount. If that is
@@ -32,8 +33,7 @@ const DEFAULT_ACCOUNT = 'default';
  */
 const annotationRequestsOfApp = memoize((app: IConstruct) => {
   const requests: AnnotationRequest[] = [];
-  const warn = createWarnOnce();
-  app.node.addValidation({ validate: () => annotateAccounts(app, requests, warn) });
+  addValidation(app, () => annotateAccounts(app, requests));
   return requests;
 });
 
@@ -115,11 +115,7 @@ function addServiceAccount({ chart, namespaceName, userName }: Grantee, object: 
 }
 
 /** Annotates the ServiceAccounts, and returns the errors for those that have another identity. */
-function annotateAccounts(
-  app: IConstruct,
-  requests: AnnotationRequest[],
-  warn: ReturnType<typeof createWarnOnce>,
-): string[] {
+function annotateAccounts(app: IConstruct, requests: AnnotationRequest[]): string[] {
   const accounts = groupByKeys(
     app.node.findAll().filter((one): one is ApiObject => ApiObject.isApiObject(one) && one.kind === 'ServiceAccount'),
     (account) => [`${account.metadata.namespace ?? chartNamespace(account.chart)}/${account.name}`],

@@ -5,10 +5,11 @@ import { canRunScripts } from './entry-point';
 import { TrainingRequest } from './framework';
 import { OutputPath, outputsOfCommand, outputsOfVariables } from './output-arguments';
 import { TrainingJobProps } from './training-props';
-import { createWarnOnce } from '../../core/guarantees/message';
+import { warn } from '../../core/guarantees/message';
 import type * as k8s from '../../core/manifests/k8s';
 import { podTemplatesIn } from '../../core/manifests/pod-specs';
 import { isWithin, pathsOverlap } from '../../core/props/mount-path';
+import { addValidation } from '../../core/guarantees/validation';
 
 /** The container runtime provides these folders, with files such as `/dev/stdout`. */
 const RUNTIME_FOLDERS = ['/dev', '/proc'];
@@ -25,23 +26,21 @@ export function addOutputPathValidation(job: Construct, request: TrainingRequest
     ...outputsOfVariables('pods.environment', request.pods.environment),
   ];
   if (outputs.length === 0) return;
-  const warnOnce = createWarnOnce();
   const validate = () => {
     const mounts = trainerMounts(job);
     for (const output of outputs) {
       const reason = findReadOnlyReason(output, mounts, request, props);
       if (reason === undefined) continue;
       const problem = `${output.name} is ${output.declaredPath}, ${reason}, so the trainer fails when it first writes there`;
-      warnOnce('training/read-only-output', {
+      warn('training/read-only-output', {
         path: request.path,
         what: output.what,
         problem,
         change: outputPathRemedy(output, mounts, request, props),
       });
     }
-    return [];
   };
-  job.node.addValidation({ validate });
+  addValidation(job, validate);
 }
 
 /** Returns the mounts of the containers that train, wherever the controller has their templates. */

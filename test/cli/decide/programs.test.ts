@@ -382,8 +382,8 @@ test.each<[unknown, string]>([
   [{ data: 'important' }, 'expected one of DataRole.CACHE, DataRole.REBUILDABLE, DataRole.RECORD'],
   [{ onCall: true }, 'expected one of OnCall.NONE, OnCall.OFFICE, OnCall.ALWAYS'],
   [{ knows: 'kafka' }, 'a list of type Skill[]'],
-  [{ knows: ['kafka'] }, 'Write decision: { knows: [Skill.KUBERNETES] }'],
-  [{ grows: 'yes' }, 'Write decision: { grows: true }'],
+  [{ knows: ['kafka'] }, 'fix: decision: { knows: [Skill.KUBERNETES] }'],
+  [{ grows: 'yes' }, 'fix: decision: { grows: true }'],
   [{ name: 'a/b' }, 'letters, digits, hyphens and dots'],
 ])('decision: %j is refused at once', (decision, error) => {
   expect(() =>

@@ -207,7 +207,7 @@ describe('Certificates.secrets()', () => {
     });
     made.add({ ...ADMIN, name: 'shop' });
     expect(made.node.validate()).toEqual([
-      "orders: certificates: got a Secret for 'brokr', expected Secrets for broker, shop. Remove 'brokr' from Certificates.secrets()",
+      "orders: certificates: got a Secret for 'brokr', expected Secrets for broker, shop\n  fix: remove 'brokr' from Certificates.secrets()",
     ]);
   });
 
@@ -245,7 +245,7 @@ describe('a certificate that is added after the workload', () => {
   test('is refused with the name of another certificate', () => {
     const { made } = declare(Certificates.selfSigned());
     expect(() => made.add({ ...ADMIN, secretName: 'other' })).toThrow(
-      "events: certificates: got 'admin' twice, expected a unique name for each certificate ('ca' is the root). Rename one of them",
+      "events: certificates: got 'admin' twice, expected a unique name for each certificate ('ca' is the root)\n  fix: rename one of them",
     );
   });
 
@@ -281,7 +281,7 @@ describe('a subject', () => {
     [
       'a common name of 65 bytes',
       { commonName: 'x'.repeat(65) },
-      `events: common name of certificate 'admin': got '${'x'.repeat(65)}' (65 bytes), expected 1 to 64 bytes. Shorten the names that it consists of by 1`,
+      `events: common name of certificate 'admin': got '${'x'.repeat(65)}' (65 bytes), expected 1 to 64 bytes\n  fix: shorten the names that it consists of by 1`,
     ],
     ['a common name of 33 letters of two bytes', { commonName: 'ü'.repeat(33) }, '(66 bytes)'],
     ['an empty common name', { commonName: '' }, "common name of certificate 'admin': got '' (0 bytes)"],
@@ -333,7 +333,7 @@ describe('a lifetime', () => {
     [
       'with a renewal before its start',
       { validFor: Duration.hours(2), renewBefore: Duration.hours(2) },
-      'renewBefore: got 120 minutes, expected less than the 120 minutes of validFor. Shorten renewBefore, or lengthen validFor',
+      'renewBefore: got 120 minutes, expected less than the 120 minutes of validFor\n  fix: shorten renewBefore\n  or:  lengthen validFor',
     ],
     [
       'as long as that of the root',

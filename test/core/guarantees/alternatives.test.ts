@@ -28,25 +28,25 @@ function kafka(props: Partial<KafkaClusterProps>, zones?: string[]): KafkaCluste
 
 /** Returns the alternatives in the error of a rule, apart from the accepted risk. */
 function alternatives({ node }: KafkaCluster | PostgresCluster, rule: string): string {
-  const error = node.validate().find((each) => each.startsWith(rule))!;
-  return /\. ([A-Z].*), or accept the risk/.exec(error)![1];
+  const error = node.validate().find((each) => each.includes(`[${rule}]`))!;
+  return /fix: [^]*(?=\n {2}or: {2}acceptedRisks)/.exec(error)![0];
 }
 
 test('a weaker guarantee with which the rule fails too is skipped', () => {
   expect(alternatives(kafka({ replicas: 2, ...ZONE }), 'replication/acknowledged-copies')).toBe(
-    'Write replicas: 3, or lower the guarantee to survives: Failure.NONE, or set keepsAcknowledgedWrites: false',
+    'fix: replicas: 3\n  or:  guarantees: { survives: Failure.NONE }\n  or:  guarantees: { keepsAcknowledgedWrites: false }',
   );
 });
 
 test('changes that only help together are one alternative', () => {
   expect(alternatives(kafka({ replicas: 4, ...ZONE }, ['a', 'b']), 'replication/copies')).toBe(
-    'Write replicas: 6, and add a third zone to the platform, or lower the guarantee to survives: Failure.NODE',
+    'fix: replicas: 6, and add a third zone to the platform\n  or:  guarantees: { survives: Failure.NODE }',
   );
 });
 
 test('a change that would leave the errors of other rules gives way to one that removes them', () => {
   expect(alternatives(kafka(ZONE, ['a', 'b']), 'placement/equal-zones')).toBe(
-    'Add a third zone to the platform, or lower the guarantee to survives: Failure.NODE',
+    'fix: add a third zone to the platform\n  or:  guarantees: { survives: Failure.NODE }',
   );
 });
 
@@ -54,11 +54,11 @@ test('a change that the operator refuses is not offered', () => {
   const props = { config: { 'default.replication.factor': '1' }, guarantees: { survives: Failure.NONE } };
   const operator = ConfluentOperator.existing({ version: '3.4.0', watches: ['shop'] });
   // Confluent needs three controllers, and without any guarantee of availability there is one.
-  const oneController = 'set servesDuringMaintenance: false';
+  const oneController = 'or:  guarantees: { servesDuringMaintenance: false }';
 
   expect(alternatives(kafka(props), 'availability/single-point')).toContain(oneController);
   expect(alternatives(kafka({ ...props, operator }), 'availability/single-point')).toBe(
-    "Remove config['default.replication.factor']",
+    "fix: remove config['default.replication.factor']",
   );
 });
 
@@ -68,7 +68,9 @@ test('an error that a patch causes names the patch, and no field of the plan', (
     .object('StatefulSet', 'events-broker')
     .addJsonPatch(JsonPatch.add('/spec/updateStrategy', { type: 'OnDelete' }));
 
-  expect(alternatives(events, 'update/serial')).toBe('Remove the patch, or set servesDuringMaintenance: false');
+  expect(alternatives(events, 'update/serial')).toBe(
+    'fix: remove the patch\n  or:  guarantees: { servesDuringMaintenance: false }',
+  );
 });
 
 test('the plans that are only tried repeat no warning', () => {

@@ -40,7 +40,7 @@ function anywhere(copiesOfPiece: number, members: number[]): number[][] {
 }
 
 function broken(p: WorkloadPlan, ...ids: string[]): boolean {
-  return verifyPlan(p, p.name).errors.some((line) => ids.some((id) => line.includes(`${id}: `)));
+  return verifyPlan(p, p.name).errors.some((line) => ids.some((id) => line.includes(`[${id}]`)));
 }
 
 test('n voters tolerate the loss of floor((n-1)/2), and one more than an odd number tolerates no further loss', () => {

@@ -144,7 +144,7 @@ export const CASES: Record<string, Case[]> = {
       }),
       says: [
         "config['quorum.size'] is 1, but for keepsAcknowledgedWrites it must be 2 or more",
-        'Correct the setting, or remove the setting, or set keepsAcknowledgedWrites: false',
+        'fix: correct the setting\n  or:  remove the setting\n  or:  guarantees: { keepsAcknowledgedWrites: false }',
       ],
     },
   ],
@@ -155,7 +155,7 @@ export const CASES: Record<string, Case[]> = {
       plan: plan({ guarantees: { recoveryPointSeconds: 300 } }),
       says: [
         'recoveryPoint (RPO) is 300 s, but that needs a backup or a mirror, which this workload does not have',
-        'Remove guarantees.recoveryPoint',
+        'fix: remove guarantees.recoveryPoint',
       ],
     },
     {
@@ -167,7 +167,7 @@ export const CASES: Record<string, Case[]> = {
       plan: plan({ guarantees: { ...AT_REST, recoveryPointSeconds: 30 }, groups: [resuming()] }),
       says: [
         'recoveryPoint (RPO) is 30 s, but checkpoints are made every 60 s',
-        'raise the guarantee to recoveryPoint: Duration.seconds(60), or remove guarantees.recoveryPoint',
+        'or:  guarantees: { recoveryPoint: Duration.seconds(60) }\n  or:  remove guarantees.recoveryPoint',
       ],
     },
     {
@@ -203,7 +203,7 @@ export const CASES: Record<string, Case[]> = {
       plan: processor([{ ...orders, end: FlowEnd.PLAIN }], resuming(), Delivery.AT_LEAST_ONCE),
       says: [
         "the source events/orders can't be read again, so a failure loses the records since the last checkpoint",
-        'Read from a topic, or write Source.external(..., { replayable: true }) if the source can repeat its records',
+        'fix: read from a topic\n  or:  Source.external(..., { replayable: true }) if the source can repeat its records',
       ],
     },
     {
@@ -211,20 +211,20 @@ export const CASES: Record<string, Case[]> = {
       plan: processor([orders, alerts], resuming({ progress: { keptOutside: false, everySeconds: 60 } })),
       says: [
         'Delivery.EXACTLY_ONCE needs checkpoints in an object store or on a shared volume, but none are stored there',
-        "Write state: ObjectStore.s3Compatible({ bucket: '<bucket>', endpoint: '<https://host:port>', secretName: '<Secret>' }), and release: '1' unless it has an operator, or remove guarantees.delivery",
+        "fix: state: ObjectStore.s3Compatible({ bucket: '<bucket>', endpoint: '<https://host:port>', secretName: '<Secret>' }), and release: '1' unless it has an operator\n  or:  remove guarantees.delivery",
       ],
     },
     {
       when: 'no sink is declared',
       plan: processor([orders]),
-      says: ['Delivery.EXACTLY_ONCE depends on the sinks, but none are declared', 'List all sinks in writes'],
+      says: ['Delivery.EXACTLY_ONCE depends on the sinks, but none are declared', 'fix: list all sinks in writes'],
     },
     {
       when: 'a timeout below a limit that is too short as well',
       plan: processor([orders, { ...alerts, transactionSeconds: 300 }], slow({ takesSeconds: 900 })),
       says: [
-        'Set the checkpoint timeout to 729 s',
-        'Set the checkpoint timeout to 729 s (checkpoint.timeout), and set the transaction timeout to 900 s, or raise the limit of the sink to 1080 s, and set the transaction timeout to 1080 s, or set delivery: Delivery.AT_LEAST_ONCE',
+        'fix: set the checkpoint timeout to 729 s',
+        'fix: set the checkpoint timeout to 729 s (checkpoint.timeout), and set the transaction timeout to 900 s\n  or:  raise the limit of the sink to 1080 s, and set the transaction timeout to 1080 s\n  or:  guarantees: { delivery: Delivery.AT_LEAST_ONCE }',
       ],
     },
     {
@@ -232,7 +232,7 @@ export const CASES: Record<string, Case[]> = {
       plan: processor([orders, { ...alerts, end: FlowEnd.PLAIN }]),
       says: [
         'the sink events/alerts is neither transactional nor idempotent, so records can appear twice after a failure',
-        'Wrap it in Sink.idempotent() if repeated writes have no further effect, or set delivery: Delivery.AT_LEAST_ONCE',
+        'fix: wrap it in Sink.idempotent() if repeated writes have no further effect\n  or:  guarantees: { delivery: Delivery.AT_LEAST_ONCE }',
       ],
     },
     {
@@ -240,7 +240,7 @@ export const CASES: Record<string, Case[]> = {
       plan: processor([orders, { ...alerts, transactionSeconds: 3600 }]),
       says: [
         'the sink events/alerts has a transaction timeout of 3600 s, but allows at most 900 s',
-        'Set the transaction timeout to 900 s, or raise the limit of the sink to 3600 s, or set delivery: Delivery.AT_LEAST_ONCE',
+        'fix: set the transaction timeout to 900 s\n  or:  raise the limit of the sink to 3600 s\n  or:  guarantees: { delivery: Delivery.AT_LEAST_ONCE }',
       ],
     },
     {
@@ -248,7 +248,7 @@ export const CASES: Record<string, Case[]> = {
       plan: processor([orders, { ...alerts, transactionSeconds: 60 }]),
       says: [
         'the sink events/alerts can lose records, because its transactions time out after 60 s but may be open for 60 s (60 s between checkpoints)',
-        'Set the transaction timeout to 120 s',
+        'fix: set the transaction timeout to 120 s',
       ],
     },
     {
@@ -256,7 +256,7 @@ export const CASES: Record<string, Case[]> = {
       plan: processor([orders, { ...alerts, transactionSeconds: 770 }], slow()),
       says: [
         'the sink events/alerts can lose records, because its transactions time out after 770 s but may be open for 770 s (60 s between checkpoints, 600 s for a checkpoint, 110 s for a restart)',
-        'Set the transaction timeout to 780 s',
+        'fix: set the transaction timeout to 780 s',
       ],
     },
     {
@@ -268,14 +268,14 @@ export const CASES: Record<string, Case[]> = {
       plan: processor([orders, alerts], slow({ takesSeconds: 900 })),
       says: [
         'the sink events/alerts can lose records, because its transactions time out after 900 s but may be open for 1070 s (60 s between checkpoints, 900 s for a checkpoint, 110 s for a restart)',
-        'Set the checkpoint timeout to 729 s (checkpoint.timeout), or raise the limit of the sink to 1080 s, and set the transaction timeout to 1080 s, or set delivery: Delivery.AT_LEAST_ONCE',
+        'fix: set the checkpoint timeout to 729 s (checkpoint.timeout)\n  or:  raise the limit of the sink to 1080 s, and set the transaction timeout to 1080 s\n  or:  guarantees: { delivery: Delivery.AT_LEAST_ONCE }',
       ],
     },
     {
       when: 'checkpoints that are further apart than the sink allows',
       plan: processor([orders, alerts], slow({ everySeconds: 900 })),
       says: [
-        'Write checkpointEvery: Duration.seconds(189), or raise the limit of the sink to 1620 s, and set the transaction timeout to 1620 s, or set delivery: Delivery.AT_LEAST_ONCE',
+        'fix: checkpointEvery: Duration.seconds(189)\n  or:  raise the limit of the sink to 1620 s, and set the transaction timeout to 1620 s\n  or:  guarantees: { delivery: Delivery.AT_LEAST_ONCE }',
       ],
     },
   ],
@@ -362,7 +362,7 @@ export const CASES: Record<string, Case[]> = {
       plan: onePod,
       says: [
         'there is only 1 pod, so no other can take over while it is down',
-        'Lower the guarantee to survives: Failure.NONE, and set servesDuringMaintenance: false',
+        'fix: guarantees: { survives: Failure.NONE, servesDuringMaintenance: false }',
       ],
     },
     {
@@ -370,7 +370,7 @@ export const CASES: Record<string, Case[]> = {
       plan: plan({ components: [member({ replicas: 1 })], groups: [anyWillDo] }),
       says: [
         'there is only 1 pod, so no other can take over while it is down',
-        'Lower the guarantee to survives: Failure.NONE, and set servesDuringMaintenance: false',
+        'fix: guarantees: { survives: Failure.NONE, servesDuringMaintenance: false }',
       ],
     },
     {
@@ -378,7 +378,7 @@ export const CASES: Record<string, Case[]> = {
       plan: plan({ groups: [copies({ servesWith: 1, takeover: Takeover.SAME_POD })] }),
       says: [
         'none of the 3 pods takes over when another is lost, so the same pod must come back',
-        'Lower the guarantee to survives: Failure.NONE, and set servesDuringMaintenance: false',
+        'fix: guarantees: { survives: Failure.NONE, servesDuringMaintenance: false }',
       ],
     },
     {
@@ -386,7 +386,7 @@ export const CASES: Record<string, Case[]> = {
       plan: plan({ guarantees: { survives: Failure.NONE }, groups: [copies({ copies: 2 })] }),
       says: [
         'the pods keep 2 copies of the data and need 2 to serve, so none of them can restart',
-        'Set servesDuringMaintenance: false',
+        'fix: guarantees: { servesDuringMaintenance: false }',
       ],
     },
   ],
@@ -399,7 +399,10 @@ export const CASES: Record<string, Case[]> = {
     {
       when: 'work pauses, and maintenance must not interrupt clients',
       plan: plan({ groups: [pausing] }),
-      says: ['the work of the pods pauses whenever one pod restarts', 'Set servesDuringMaintenance: false'],
+      says: [
+        'the work of the pods pauses whenever one pod restarts',
+        'fix: guarantees: { servesDuringMaintenance: false }',
+      ],
     },
     {
       when: 'work restarts, and maintenance must not interrupt clients',
@@ -431,7 +434,7 @@ export const CASES: Record<string, Case[]> = {
       plan: plan({ guarantees: ZONE, components: [member({ replicas: 6, placement: capped(2) })] }),
       says: [
         'the loss of a zone may leave 1 of 3 copies of the data, but the pods need 2 to serve',
-        'Lower the guarantee to survives: Failure.NODE',
+        'fix: guarantees: { survives: Failure.NODE }',
       ],
     },
     {
@@ -444,7 +447,7 @@ export const CASES: Record<string, Case[]> = {
       }),
       says: [
         'the loss of a zone may leave 1 of 3 copies of the data, but the pods need 2 to serve',
-        'Lower the guarantee to survives: Failure.NODE',
+        'fix: guarantees: { survives: Failure.NODE }',
       ],
     },
     {
@@ -474,13 +477,16 @@ export const CASES: Record<string, Case[]> = {
       plan: plan({ groups: [copies({ servesWith: 1, acknowledgedBy: 1 })] }),
       says: [
         'a write is acknowledged when it is on 1 pod, so the loss of a node can destroy it',
-        'Lower the guarantee to survives: Failure.NONE, or set keepsAcknowledgedWrites: false',
+        'fix: guarantees: { survives: Failure.NONE }\n  or:  guarantees: { keepsAcknowledgedWrites: false }',
       ],
     },
     {
       when: 'more copies must acknowledge than exist',
       plan: plan({ groups: [copies({ acknowledgedBy: 4 })] }),
-      says: ['a write waits for 4 copies, but the pods keep only 3', 'Set keepsAcknowledgedWrites: false'],
+      says: [
+        'a write waits for 4 copies, but the pods keep only 3',
+        'fix: guarantees: { keepsAcknowledgedWrites: false }',
+      ],
     },
   ],
   'quorum/majority': [
@@ -503,7 +509,7 @@ export const CASES: Record<string, Case[]> = {
       plan: plan({ components: [member({ replicas: 2 })], groups: [voters(2)] }),
       says: [
         'the loss of a node may leave 1 of 2 voting pods, but a majority needs 2',
-        'Lower the guarantee to survives: Failure.NONE',
+        'fix: guarantees: { survives: Failure.NONE }',
       ],
     },
     {
@@ -516,7 +522,7 @@ export const CASES: Record<string, Case[]> = {
       }),
       says: [
         'the loss of a zone may leave 1 of 3 voting pods, but a majority needs 2',
-        'one of two zones always holds half of the voters or more. Lower the guarantee to survives: Failure.NODE',
+        'one of two zones always holds half of the voters or more [quorum/majority]\n  fix: guarantees: { survives: Failure.NODE }',
       ],
     },
     {
@@ -528,7 +534,7 @@ export const CASES: Record<string, Case[]> = {
       }),
       says: [
         'the loss of a zone may leave 2 of 4 voting pods, but a majority needs 3',
-        'Lower the guarantee to survives: Failure.NODE',
+        'fix: guarantees: { survives: Failure.NODE }',
       ],
     },
     {
@@ -536,7 +542,7 @@ export const CASES: Record<string, Case[]> = {
       plan: plan({ guarantees: ZONE, components: [member({ placement: capped(2) })], groups: [voters(3)] }),
       says: [
         'the loss of a zone may leave 1 of 3 voting pods, but a majority needs 2',
-        'Lower the guarantee to survives: Failure.NODE',
+        'fix: guarantees: { survives: Failure.NODE }',
       ],
     },
     {
@@ -548,7 +554,7 @@ export const CASES: Record<string, Case[]> = {
       }),
       says: [
         'the loss of a zone may leave 1 of 3 voting left and right pods, but a majority needs 2',
-        'Lower the guarantee to survives: Failure.NONE',
+        'fix: guarantees: { survives: Failure.NONE }',
       ],
     },
     {
@@ -560,7 +566,7 @@ export const CASES: Record<string, Case[]> = {
       }),
       says: [
         'the loss of a zone may leave 0 of 3 voting pods, but a majority needs 2',
-        'Lower the guarantee to survives: Failure.NODE',
+        'fix: guarantees: { survives: Failure.NODE }',
       ],
     },
   ],
@@ -575,13 +581,13 @@ export const CASES: Record<string, Case[]> = {
       plan: plan({ components: [member({ replicas: 4 })], groups: [voters(4)] }),
       says: [
         '4 voting pods tolerate no more failures than 3, so their number must be odd',
-        'Lower the guarantee to survives: Failure.NONE, and set servesDuringMaintenance: false',
+        'fix: guarantees: { survives: Failure.NONE, servesDuringMaintenance: false }',
       ],
     },
     {
       when: 'there are two voters',
       plan: plan({ components: [member({ replicas: 2 })], groups: [voters(2)] }),
-      says: ['Lower the guarantee to survives: Failure.NONE, and set servesDuringMaintenance: false'],
+      says: ['fix: guarantees: { survives: Failure.NONE, servesDuringMaintenance: false }'],
     },
   ],
   'quorum/dedicated': [
@@ -599,7 +605,7 @@ export const CASES: Record<string, Case[]> = {
       plan: plan({ groups: [voters(3), copies()] }),
       says: [
         'the node pods vote in the quorum and also store data, so their load or a full disk can cost the quorum a voter',
-        'Lower the guarantee to survives: Failure.NONE',
+        'fix: guarantees: { survives: Failure.NONE }',
       ],
     },
   ],
@@ -655,7 +661,7 @@ export const CASES: Record<string, Case[]> = {
       }),
       says: [
         'only 3 of the 6 node pods can be scheduled (1 in each of 3 zones)',
-        'Lower the guarantee to survives: Failure.NODE',
+        'fix: guarantees: { survives: Failure.NODE }',
       ],
     },
     {
@@ -704,7 +710,7 @@ export const CASES: Record<string, Case[]> = {
       }),
       says: [
         "4 node pods can't be spread evenly over 3 zones, so the disks of the smallest zone fill up first",
-        'Lower the guarantee to survives: Failure.NODE',
+        'fix: guarantees: { survives: Failure.NODE }',
       ],
     },
   ],
@@ -748,7 +754,7 @@ export const CASES: Record<string, Case[]> = {
           ],
         },
       }),
-      says: ["the node pods are in 2 PodDisruptionBudgets (PDBs), so they can't be evicted", 'Accept the risk'],
+      says: ["the node pods are in 2 PodDisruptionBudgets (PDBs), so they can't be evicted", 'fix: acceptedRisks: '],
     },
     {
       when: 'two PDBs each allow the eviction of one voter of the same quorum',
@@ -796,7 +802,7 @@ export const CASES: Record<string, Case[]> = {
       plan: plan({ components: [member({ update: { strategy: UpdateStrategy.RECREATE } })] }),
       says: [
         "with UpdateStrategy.RECREATE, the node pods don't restart one at a time",
-        'Set servesDuringMaintenance: false',
+        'fix: guarantees: { servesDuringMaintenance: false }',
       ],
     },
     {
@@ -804,7 +810,7 @@ export const CASES: Record<string, Case[]> = {
       plan: plan({ components: [member({ update: { strategy: UpdateStrategy.SURGE } })] }),
       says: [
         "with UpdateStrategy.SURGE, the node pods don't restart one at a time",
-        'Set servesDuringMaintenance: false',
+        'fix: guarantees: { servesDuringMaintenance: false }',
       ],
     },
     {
@@ -856,7 +862,7 @@ export const CASES: Record<string, Case[]> = {
       plan: plan({ site: { drainSeconds: 60 } }),
       says: [
         'the node pods have a grace period of 120 s, but a node drain on lab waits only 60 s',
-        'Raise the limit in the cluster, and write drainLimit: Duration.seconds(120) in the platform, or set servesDuringMaintenance: false',
+        'fix: raise the limit in the cluster, and write drainLimit: Duration.seconds(120) in the platform\n  or:  guarantees: { servesDuringMaintenance: false }',
       ],
     },
   ],
@@ -872,7 +878,7 @@ export const CASES: Record<string, Case[]> = {
       plan: plan({ components: [member({ volumes: [{ name: 'data', path: '/data', persistent: false }] })] }),
       says: [
         'the node pods have no persistent volume, so their data is lost with them',
-        'Set keepsAcknowledgedWrites: false',
+        'fix: guarantees: { keepsAcknowledgedWrites: false }',
       ],
     },
     {
@@ -884,7 +890,7 @@ export const CASES: Record<string, Case[]> = {
       }),
       says: [
         "the volume 'data' of the node pods is deleted when they are removed",
-        'Set keepsAcknowledgedWrites: false',
+        'fix: guarantees: { keepsAcknowledgedWrites: false }',
       ],
     },
     {
@@ -892,7 +898,7 @@ export const CASES: Record<string, Case[]> = {
       plan: plan({ components: [stateless({ name: 'node' })] }),
       says: [
         "the node pods store data, but Deployment pods can't have persistent volumes",
-        'Set keepsAcknowledgedWrites: false',
+        'fix: guarantees: { keepsAcknowledgedWrites: false }',
       ],
     },
   ],
@@ -904,7 +910,7 @@ export const CASES: Record<string, Case[]> = {
       plan: plan({ site: { volumesFollowPods: false }, components: [member({ placement: capped(1) })] }),
       says: [
         'the volumes of the node pods are created before the pods are scheduled, so they may be in the wrong zone',
-        'Use a storage class with volumeBindingMode: WaitForFirstConsumer, and write volumesFollowPods: true on the platform',
+        'fix: use a storage class with volumeBindingMode: WaitForFirstConsumer, and write volumesFollowPods: true on the platform',
       ],
     },
   ],
@@ -919,7 +925,7 @@ export const CASES: Record<string, Case[]> = {
       plan: plan({ groups: [copies({ electsStale: true })] }),
       says: [
         'the pods may elect a leader that lacks acknowledged writes, which are then lost',
-        'Set keepsAcknowledgedWrites: false',
+        'fix: guarantees: { keepsAcknowledgedWrites: false }',
       ],
     },
   ],
@@ -959,7 +965,7 @@ export const CASES: Record<string, Case[]> = {
       }),
       says: [
         'each node pod uses 1.5 GiB of its 2 GiB for the heap, but more than 1 GiB leaves too little for the page cache',
-        'Reduce the heap to 1024 MiB, or raise the memory to 3072 MiB',
+        'fix: reduce the heap to 1024 MiB\n  or:  raise the memory to 3072 MiB',
       ],
     },
     {
@@ -967,7 +973,7 @@ export const CASES: Record<string, Case[]> = {
       plan: plan({ components: [member({ resources: { memoryBytes: 1024 * MEBI, heapBytes: 1024 * MEBI } })] }),
       says: [
         'each node pod uses 1 GiB of its 1 GiB for the heap, but more than 768 MiB leaves too little for the rest of the process',
-        'Reduce the heap to 768 MiB, or raise the memory to 1366 MiB',
+        'fix: reduce the heap to 768 MiB\n  or:  raise the memory to 1366 MiB',
       ],
     },
     {
@@ -983,7 +989,7 @@ export const CASES: Record<string, Case[]> = {
           }),
         ],
       }),
-      says: ['64 MiB for in-memory volumes', 'Reduce the heap to 1472 MiB, or raise the memory to 2134 MiB'],
+      says: ['64 MiB for in-memory volumes', 'fix: reduce the heap to 1472 MiB\n  or:  raise the memory to 2134 MiB'],
     },
   ],
   'storage/shared': [
@@ -995,7 +1001,7 @@ export const CASES: Record<string, Case[]> = {
       plan: classed('disks'),
       says: [
         'the PVC store-checkpoints would stay pending, because the storage class disks does not support ReadWriteMany',
-        "Write storageClass: 'files'",
+        "fix: storageClass: 'files'",
       ],
     },
     {
@@ -1011,7 +1017,7 @@ export const CASES: Record<string, Case[]> = {
       plan: sharing(ClaimAccess.ONE_NODE, false),
       says: [
         'only one node can mount the PVC store-checkpoints (ClaimAccess.ONE_NODE), but 3 pods share it',
-        'Use a PVC with ClaimAccess.MANY_NODES (NFS, Azure Files, EFS, Filestore), or use an object store',
+        'fix: use a PVC with ClaimAccess.MANY_NODES (NFS, Azure Files, EFS, Filestore)\n  or:  use an object store',
       ],
     },
     {
@@ -1019,7 +1025,7 @@ export const CASES: Record<string, Case[]> = {
       plan: sharing(ClaimAccess.ONE_NODE, true),
       says: [
         'only one node can mount the PVC store-checkpoints (ClaimAccess.ONE_NODE), but 3 pods share it',
-        'Use a PVC with ClaimAccess.MANY_READERS, or use a PVC with ClaimAccess.MANY_NODES (NFS, Azure Files, EFS, Filestore), or use an object store',
+        'fix: use a PVC with ClaimAccess.MANY_READERS\n  or:  use a PVC with ClaimAccess.MANY_NODES (NFS, Azure Files, EFS, Filestore)\n  or:  use an object store',
       ],
     },
     {
@@ -1027,7 +1033,7 @@ export const CASES: Record<string, Case[]> = {
       plan: sharing(ClaimAccess.MANY_READERS, false, 1),
       says: [
         'the PVC store-checkpoints is read-only (ClaimAccess.MANY_READERS), but the node pods write to it',
-        'Use a PVC with ClaimAccess.MANY_NODES (NFS, Azure Files, EFS, Filestore)',
+        'fix: use a PVC with ClaimAccess.MANY_NODES (NFS, Azure Files, EFS, Filestore)',
       ],
     },
   ],

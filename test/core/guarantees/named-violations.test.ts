@@ -20,13 +20,13 @@ function violate(path = 'shop/db'): void {
 test('the error offers the fix, and then the risk', () => {
   declare([]);
   expect(violate).toThrow(
-    `shop/db: rows: they are cut. Keep them, or accept the risk: acceptedRisks: [Risk.accept(Rule.DATA_INTEGRITY, 'why').limitedTo("${NAME}")]`,
+    `shop/db: rows: they are cut\n  fix: keep them\n  or:  acceptedRisks: [Risk.accept(Rule.DATA_INTEGRITY, 'why').limitedTo("${NAME}")]`,
   );
 });
 
 test('the error of a child names the construct that takes the risk', () => {
   declare([]);
-  expect(() => violate('shop/db/orders')).toThrow('or accept the risk on shop/db: ');
+  expect(() => violate('shop/db/orders')).toThrow('or:  accept the risk on shop/db: ');
 });
 
 test('the offered risk accepts the violation without a warning, and the manifests show it', () => {

@@ -90,6 +90,6 @@ test.each([[[]], [['']]])('the limits %j are refused', (settings) => {
 
 test('a rule about the whole workload cannot be limited', () => {
   expect(() => Risk.accept(Rule.STORAGE_DURABLE, 'it is only a cache').limitedTo('storage')).toThrow(
-    'Remove limitedTo()',
+    'fix: remove limitedTo()',
   );
 });

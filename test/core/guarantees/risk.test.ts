@@ -8,7 +8,7 @@ test('an accepted risk has a rule and a reason without surrounding spaces', () =
 
 test.each(['', '         ', 'why not'])("a reason that is too short is refused: '%s'", (reason) => {
   expect(() => Risk.accept(Rule.STORAGE_DURABLE, reason)).toThrow(
-    /storage\/durable: got the reason '.*', expected at least 10 characters\. Explain why/,
+    /storage\/durable: got the reason '.*', expected at least 10 characters\n {2}fix: explain why/,
   );
 });
 

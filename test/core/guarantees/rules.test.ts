@@ -11,7 +11,7 @@ import { orNone } from '../../../src/core/plan/absent';
 const FOLDER = join(__dirname, '../../../src/core/guarantees/rules');
 
 function complaintsOf(id: string, lines: string[]): string[] {
-  return lines.filter((line) => line.startsWith(`shop/store: ${id}: `));
+  return lines.filter((line) => line.startsWith('shop/store: ') && line.includes(` [${id}]\n`));
 }
 
 describe.each(RULES.map((rule) => [rule.id, rule] as const))('%s', (id, rule) => {
@@ -26,7 +26,7 @@ describe.each(RULES.map((rule) => [rule.id, rule] as const))('%s', (id, rule) =>
       expect(complaints[0]).toContain(part);
     }
     expect(complaints[0]).toMatch(
-      /^shop\/store: \S+: (?:(?!\. ).)+\. ([A-Z].+, or a|A)ccept the risk: acceptedRisks: \[Risk\.accept\(Rule\.[A-Z_]+, 'why'\)(\.limitedTo\(".+"\))?\]$/,
+      /^shop\/store: (?:(?!\. ).)+ \[\S+\]\n {2}fix: (.+\n {2}or: {2})*acceptedRisks: \[Risk\.accept\(Rule\.[A-Z_]+, 'why'\)(\.limitedTo\(".+"\))?\]$/,
     );
     expect(complaints[0]).not.toMatch(/undefined|NaN|Infinity|null|; expected |\bgroup /);
   });

@@ -6,8 +6,8 @@ const nothingDurable = { components: [member({ volumes: [] })] };
 
 test('an error contains the path, the rule, the problem, the fix and how to accept the risk', () => {
   expect(verifyPlan(plan(nothingDurable), 'orders/store').errors).toEqual([
-    'orders/store: storage/durable: the node pods have no persistent volume, so their data is lost with them. ' +
-      "Set keepsAcknowledgedWrites: false, or accept the risk: acceptedRisks: [Risk.accept(Rule.STORAGE_DURABLE, 'why')]",
+    'orders/store: the node pods have no persistent volume, so their data is lost with them [storage/durable]\n  ' +
+      "fix: guarantees: { keepsAcknowledgedWrites: false }\n  or:  acceptedRisks: [Risk.accept(Rule.STORAGE_DURABLE, 'why')]",
   ]);
 });
 
@@ -29,8 +29,8 @@ test('an accepted risk that is not needed is a warning', () => {
   );
   expect(errors).toEqual([]);
   expect(warnings).toEqual([
-    "orders/store: acceptedRisks: the rule 'storage/durable' is not violated here. " +
-      'Remove it, unless the same program needs it for another configuration',
+    "orders/store: acceptedRisks: the rule 'storage/durable' is not violated here\n  " +
+      'fix: remove it, unless the same program needs it for another configuration',
   ]);
 });
 
@@ -40,9 +40,11 @@ test('an accepted risk with an unknown rule is an error that suggests the closes
     'orders/store',
   );
   expect(errors[0]).toBe(
-    "orders/store: acceptedRisks: there is no rule 'storage/durabel'. Did you mean Rule.STORAGE_DURABLE, 'storage/durable'?",
+    "orders/store: acceptedRisks: there is no rule 'storage/durabel'\n  fix: did you mean Rule.STORAGE_DURABLE, 'storage/durable'?",
   );
-  expect(errors[1]).toContain('storage/durable: the node pods');
+  expect(errors[1]).toContain(
+    'the node pods have no persistent volume, so their data is lost with them [storage/durable]',
+  );
 });
 
 test('a custom rule is checked, named and accepted like any other', () => {
@@ -53,7 +55,7 @@ test('a custom rule is checked, named and accepted like any other', () => {
     check: () => [{ problem: 'there are 3 copies instead of 2', inProps: [fix`remove one`] }],
   };
   expect(verifyPlan(plan(), 'orders/store', { rules: [own] }).errors).toEqual([
-    "orders/store: shop/two-copies: there are 3 copies instead of 2. Remove one, or accept the risk: acceptedRisks: [Risk.accept(Rule.of('shop/two-copies'), 'why')]",
+    "orders/store: there are 3 copies instead of 2 [shop/two-copies]\n  fix: remove one\n  or:  acceptedRisks: [Risk.accept(Rule.of('shop/two-copies'), 'why')]",
   ]);
   expect(
     verifyPlan(plan({ acceptedRisks: [{ rule: 'shop/two-copies', reason: 'three are fine' }] }), 'orders/store', {
@@ -64,7 +66,7 @@ test('a custom rule is checked, named and accepted like any other', () => {
 
 test('a plan with an unknown component in a group is refused before the rules are checked', () => {
   expect(verifyPlan(plan({ groups: [copies({ components: ['nodes'] })] }), 'orders/store').errors).toEqual([
-    "orders/store: group data: got component 'nodes', expected one of node. Correct the name, or add the component 'nodes' to the plan",
+    "orders/store: group data: got component 'nodes', expected one of node\n  fix: correct the name\n  or:  add the component 'nodes' to the plan",
   ]);
 });
 
@@ -75,6 +77,6 @@ test.each([[[]], [['a']]])(
       plan({ guarantees: ZONE, site: { zones }, components: [member({ replicas: 3 })], groups: [copies()] }),
       'orders/store',
     );
-    expect(errors).toEqual([expect.stringContaining('placement/domains: ')]);
+    expect(errors).toEqual([expect.stringContaining(' [placement/domains]\n')]);
   },
 );

@@ -43,7 +43,7 @@ describe('a warning', () => {
     const printed = write.mock.calls.join('');
     write.mockRestore();
     expect(node.metadata).toMatchObject([{ type: 'cdk8s-data:warning', data: { id: LARGE_STATEMENTS } }]);
-    expect(printed).toBe(`warning: ${node.metadata[0].data.message} [${LARGE_STATEMENTS}]\n`);
+    expect(printed).toBe(`warning: ${node.metadata[0].data.message.replace('\n', ` [${LARGE_STATEMENTS}]\n`)}\n`);
   });
 
   test('is stored once, however often the app is synthesized', () => {

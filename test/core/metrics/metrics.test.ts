@@ -48,19 +48,19 @@ test.each<[string, object, string]>([
   [
     'a jar path without an image',
     { image: undefined, jarPath: '/agent.jar' },
-    "Metrics.jmxExporter: image: got none, expected an image with the exporter's agent. Write image: 'registry.example.com/jmx-exporter-agent:1.6.0', or remove jarPath",
+    "Metrics.jmxExporter: image: got none, expected an image with the exporter's agent\n  fix: image: 'registry.example.com/jmx-exporter-agent:1.6.0'\n  or:  remove jarPath",
   ],
   ['an empty image', { image: '' }, 'image: got an empty string'],
   [
     'a relative jar path',
     { jarPath: 'agent.jar' },
-    "jarPath: got 'agent.jar', expected an absolute path of letters, digits, dots and hyphens. Write jarPath: '/agent.jar'",
+    "jarPath: got 'agent.jar', expected an absolute path of letters, digits, dots and hyphens\n  fix: jarPath: '/agent.jar'",
   ],
   ['a jar path with a space', { jarPath: '/my agent.jar' }, "jarPath: got '/my agent.jar'"],
   [
     'an invalid namespace',
     { collectorNamespace: 'Monitoring' },
-    "collectorNamespace: got 'Monitoring', expected the name of a namespace. Write collectorNamespace: 'monitoring'",
+    "collectorNamespace: got 'Monitoring', expected the name of a namespace\n  fix: collectorNamespace: 'monitoring'",
   ],
   ['an address of runbooks with a fragment', { runbooks: 'https://wiki.example.com/kafka#alerts' }, 'runbooks: got '],
   ['a path instead of an address of runbooks', { runbooks: 'docs/kafka/README.md' }, 'runbooks: got '],
@@ -73,7 +73,7 @@ test.each([0, 61, 0.5])(
   (seconds) => {
     const every = Duration.millis(seconds * 1000);
     expect(() => Scrape.podMonitor({ every })).toThrow(
-      `Scrape.podMonitor: every: got ${seconds} s, expected whole seconds from 1 to 60, because the alerts need two scrapes in two minutes. Write every: Duration.`,
+      `Scrape.podMonitor: every: got ${seconds} s, expected whole seconds from 1 to 60, because the alerts need two scrapes in two minutes\n  fix: every: Duration.`,
     );
   },
 );

@@ -193,7 +193,7 @@ describe('the resources of operators', () => {
     (kind) => {
       const declare = (path: string) => manifestsOf(kind, {}, { pods: { mounts: [{ path, secretName: 'ca' }] } });
       expect(() => declare('/etc/ca')).toThrow('pods.mounts /etc/ca');
-      const [, fixed] = /Write path: '(.*)'/.exec(errorOf(() => declare('/etc/ca')))!;
+      const [, fixed] = /fix: path: '(.*)'/.exec(errorOf(() => declare('/etc/ca')))!;
       expect(JSON.stringify(declare(fixed))).toContain(fixed);
     },
   );
@@ -264,7 +264,7 @@ describe('installations of operators', () => {
     expect(values).toContain(`${MIRROR}/kueue/kueue`);
     expect(values).toContain('"key":"company"');
     expect(warnings()).toMatch(
-      /kueue: pods.labels of the platform: it is not applied.*\n.*pods.secretVariables of the platform/,
+      /kueue: pods.labels of the platform: it is not applied(.|\n )*\n.*pods.secretVariables of the platform/,
     );
     expect(
       () =>

@@ -24,19 +24,19 @@ describe('a Kubernetes version', () => {
 
   test.each(['', '1', '34', '2.0', '1.x', '1.34.', '1.340', 'latest', ' 1.34'])('%j is refused', (version) => {
     expect(() => resolveKubernetesMinor(version, 'here')).toThrow(
-      `here: kubernetesVersion: got '${version}', expected a Kubernetes version, major and minor. Write kubernetesVersion: '1.34'`,
+      `here: kubernetesVersion: got '${version}', expected a Kubernetes version, major and minor\n  fix: kubernetesVersion: '1.34'`,
     );
   });
 
   test('1.26 is refused, because it is too old', () => {
     expect(() => resolveKubernetesMinor('1.26', 'here')).toThrow(
-      "here: kubernetesVersion: got '1.26', expected 1.27 or later. Upgrade the cluster to 1.27 or later",
+      "here: kubernetesVersion: got '1.26', expected 1.27 or later\n  fix: upgrade the cluster to 1.27 or later",
     );
   });
 
   test('1.3 is refused, because it is probably 1.30 after a conversion to a number', () => {
     expect(() => resolveKubernetesMinor('1.3', 'here')).toThrow(
-      "Write kubernetesVersion: '1.30' as text, because a number loses its last zero",
+      "fix: kubernetesVersion: '1.30' as text, because a number loses its last zero",
     );
   });
 });

@@ -87,7 +87,6 @@ describe('the plan of a platform', () => {
   test('on premises: only the declared values are set', () => {
     expect(Platform.onPrem()._toSite()).toEqual({
       platform: 'on-prem',
-      kubernetesMinor: 27,
       zones: [],
       zoneLabel: 'topology.kubernetes.io/zone',
       hostLabel: 'kubernetes.io/hostname',
@@ -106,7 +105,6 @@ describe('the plan of a platform', () => {
       })._toSite(),
     ).toEqual({
       platform: 'on-prem',
-      kubernetesMinor: 27,
       zones: ['Rack_1', 'Rack_2'],
       zoneLabel: 'example.com/rack',
       hostLabel: 'example.com/machine',
@@ -172,12 +170,12 @@ describe('a platform', () => {
     [
       'a duplicate zone',
       () => Platform.aks({ region: 'eastus', zones: ['1', '2', 'eastus-1'] }),
-      "Platform.aks: zones: got 'eastus-1' twice, expected different zones. Write each zone once, with the value of the node label",
+      "Platform.aks: zones: got 'eastus-1' twice, expected different zones\n  fix: write each zone once, with the value of the node label",
     ],
     [
       'an empty zone on AKS',
       () => Platform.aks({ region: 'eastus', zones: ['1', ''] }),
-      "Platform.aks: zones: got '', expected a zone of eastus, as its number or as eastus-<number>. Write zones: ['1', '2', '3']",
+      "Platform.aks: zones: got '', expected a zone of eastus, as its number or as eastus-<number>\n  fix: zones: ['1', '2', '3']",
     ],
     [
       'an empty zone on EKS',
@@ -204,8 +202,8 @@ describe('a platform', () => {
     [
       'a zone of another region on EKS',
       () => Platform.eks({ region: 'us-east-1', zones: ['us-east-2a'], storageClass: 'gp3' }),
-      "Platform.eks: zones: got 'us-east-2a', expected a zone of us-east-1, as its letter or its full name. " +
-        "Write 'a' instead, or correct the region",
+      "Platform.eks: zones: got 'us-east-2a', expected a zone of us-east-1, as its letter or its full name\n  " +
+        "fix: write 'a' instead\n  or:  correct the region",
     ],
     [
       'a zone of a region with a longer name on EKS',
@@ -220,8 +218,8 @@ describe('a platform', () => {
     [
       'a zone of another region on GKE',
       () => Platform.gke({ region: 'us-central1', zones: ['us-central2-a'] }),
-      "Platform.gke: zones: got 'us-central2-a', expected a zone of us-central1, as its letter or its full name. " +
-        "Write 'a' instead, or correct the region",
+      "Platform.gke: zones: got 'us-central2-a', expected a zone of us-central1, as its letter or its full name\n  " +
+        "fix: write 'a' instead\n  or:  correct the region",
     ],
     [
       'a zone with another suffix on GKE',
@@ -282,7 +280,7 @@ describe('a platform', () => {
     [
       'a drain limit of 0 seconds',
       () => Platform.onPrem({ drainLimit: Duration.seconds(0) }),
-      'Platform.onPrem: drainLimit: got 0 seconds, expected a whole number of seconds, at least 1. Write drainLimit: Duration.minutes(10)',
+      'Platform.onPrem: drainLimit: got 0 seconds, expected a whole number of seconds, at least 1\n  fix: drainLimit: Duration.minutes(10)',
     ],
     [
       'a drain limit of half a second',
@@ -327,7 +325,6 @@ describe('applying a platform', () => {
   test('is optional: the defaults fit any Kubernetes cluster', () => {
     expect(Platform.of(new App())._toSite()).toEqual({
       platform: 'any',
-      kubernetesMinor: 27,
       zones: [],
       zoneLabel: 'topology.kubernetes.io/zone',
       hostLabel: 'kubernetes.io/hostname',
@@ -356,7 +353,7 @@ describe('the same program on another platform', () => {
       zones: site.zones,
       claims: site.volumesFollowPods ? site.storageClass : 'unbound',
       grace: Math.min(900, site.drainSeconds ?? Infinity),
-      schedulingGates: site.kubernetesMinor >= 30,
+      schedulingGates: site.kubernetesMinor! >= 30,
     };
   }
 

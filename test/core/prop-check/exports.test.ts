@@ -82,17 +82,17 @@ describe('misspelled names', () => {
     [
       'in props of a constructor',
       () => new KafkaCluster(chart, 'events', unchecked({ ...required(), guarantees: { survive: 'zone' } })),
-      'orders/events: guarantees.survive: there is no such prop. Write survives: Failure.ZONE',
+      'orders/events: guarantees.survive: there is no such prop\n  fix: survives: Failure.ZONE',
     ],
     [
       'that belong to an inner level',
       () => new KafkaCluster(chart, 'events', unchecked({ ...required(), nodeSelector: { disk: 'ssd' } })),
-      'orders/events: nodeSelector: this prop belongs in pods. Write pods: { nodeSelector: { ... } }',
+      'orders/events: nodeSelector: this prop belongs in pods\n  fix: pods: { nodeSelector: { ... } }',
     ],
     [
       'that belong to an outer level',
       () => new KafkaCluster(chart, 'events', unchecked({ ...required(), guarantees: { draining: [3] } })),
-      'orders/events: guarantees.draining: this prop belongs beside guarantees. Write draining: [...]',
+      'orders/events: guarantees.draining: this prop belongs beside guarantees\n  fix: draining: [...]',
     ],
     [
       'in a struct of cdk8s-plus',
@@ -102,17 +102,17 @@ describe('misspelled names', () => {
           'events',
           unchecked({ ...required(), resources: { memory: { limits: Size.gibibytes(4) } } }),
         ),
-      'orders/events: resources.memory.limits: there is no such prop. Write limit: ...',
+      'orders/events: resources.memory.limits: there is no such prop\n  fix: limit: ...',
     ],
     [
       'in options of a factory',
       () => Platform.aks(unchecked({ region: 'eastus', zone: ['1'] })),
-      'Platform.aks: zone: there is no such prop. Write zones: [...]',
+      'Platform.aks: zone: there is no such prop\n  fix: zones: [...]',
     ],
     [
       'in options of a method',
       () => new KafkaCluster(chart, 'events', required()).addTopic('orders', unchecked({ partition: 12 })),
-      'orders/events: addTopic: partition: there is no such prop. Write partitions: 12',
+      'orders/events: addTopic: partition: there is no such prop\n  fix: partitions: 12',
     ],
     [
       'in options of an object that a method returned',
@@ -120,13 +120,13 @@ describe('misspelled names', () => {
         new KafkaCluster(chart, 'events', required())
           .addTopic('orders', { partitions: 12 })
           .grantProduce(chart, unchecked({ usr: {} })),
-      'KafkaTopic.grantProduce: usr: there is no such prop. Write user: { ... }',
+      'KafkaTopic.grantProduce: usr: there is no such prop\n  fix: user: { ... }',
     ],
     [
       'in options of an interface',
       () =>
         Kueue.existing({ version: '0.19.2', watchesAll: true }).queue('research', unchecked({ priorityclass: 'high' })),
-      "IKueue.queue: priorityclass: there is no such prop. Write priorityClass: 'high'",
+      "IKueue.queue: priorityclass: there is no such prop\n  fix: priorityClass: 'high'",
     ],
   ])('%s are refused', (_, declare, expected) => {
     expect(declare).toThrow(new Error(expected));
@@ -135,15 +135,14 @@ describe('misspelled names', () => {
 
 test('other unknown names are refused with the nearest prop, or with the call that takes them', () => {
   expect(() => new KafkaCluster(chart, 'events', unchecked({ ...required(), team: 'shop', partitions: 12 }))).toThrow(
-    `orders/events: team: KafkaClusterProps has no such prop, and the nearest name is heap. Remove it
-orders/events: partitions: KafkaClusterProps has no such prop. Write addTopic(..., { partitions: 12 }), or remove it`,
+    /^orders\/events \(.*\): team: KafkaClusterProps has no such prop, and the nearest name is heap\n {2}fix: remove it\norders\/events \(.*\): partitions: KafkaClusterProps has no such prop\n {2}fix: addTopic\(\.\.\., \{ partitions: 12 \}\)\n {2}or: {2}remove it/,
   );
   expect(chart.node.children).toEqual([]);
 });
 
 test('an argument too many is refused, except those that map() passes', () => {
   expect(() => (DataStorage.persistent as any)(Size.gibibytes(1), {}, 'fast')).toThrow(
-    'DataStorage.persistent: argument 3: DataStorage.persistent(size, options) has no such parameter. Remove it',
+    'DataStorage.persistent: argument 3: DataStorage.persistent(size, options) has no such parameter\n  fix: remove it',
   );
   expect(['4.3.1'].map(KafkaVersion.of)).toEqual([KafkaVersion.V4_3_1]);
 });
@@ -153,23 +152,23 @@ describe('names from Kubernetes and Helm', () => {
     [
       'limits',
       () => new KafkaCluster(chart, 'events', unchecked({ ...required(), resources: { limits: { memory: '8Gi' } } })),
-      'Write resources: { memory: { limit: Size.gibibytes(8) } }',
+      'fix: resources: { memory: { limit: Size.gibibytes(8) } }',
     ],
     [
       'priorityClassName',
       () => new KafkaCluster(chart, 'events', unchecked({ ...required(), pods: { priorityClassName: 'high' } })),
-      "Write pods: { priorityClass: 'high' }",
+      "fix: pods: { priorityClass: 'high' }",
     ],
     [
       'replicas of a topic',
       () => new KafkaCluster(chart, 'events', required()).addTopic('orders', unchecked({ partitions: 3, replicas: 2 })),
-      'Write replicationFactor: 2',
+      'fix: replicationFactor: 2',
     ],
     [
       'retention',
       () =>
         new KafkaCluster(chart, 'events', required()).addTopic('orders', unchecked({ partitions: 3, retention: '7d' })),
-      "Write config: { 'retention.ms': '604800000' }",
+      "fix: config: { 'retention.ms': '604800000' }",
     ],
     [
       'a setting of a topic',
@@ -178,7 +177,7 @@ describe('names from Kubernetes and Helm', () => {
           'orders',
           unchecked({ partitions: 3, retentionMs: 1000 }),
         ),
-      "Write config: { 'retention.ms': '1000' }",
+      "fix: config: { 'retention.ms': '1000' }",
     ],
   ])('are refused with the correct name: %s', (_, declare, expected) => {
     expect(declare).toThrow(expected);
@@ -199,32 +198,32 @@ describe('values of a wrong type', () => {
     [
       'a size instead of the resources for memory',
       () => new KafkaCluster(chart, 'events', unchecked({ ...required(), resources: { memory: Size.gibibytes(16) } })),
-      'orders/events: resources.memory: got an instance of Size, expected an object with the props limit, request. Write resources: { memory: { request: Size.gibibytes(16) } }',
+      'orders/events: resources.memory: got an instance of Size, expected an object with the props limit, request\n  fix: resources: { memory: { request: Size.gibibytes(16) } }',
     ],
     [
       'an amount instead of the resources for CPUs',
       () => new KafkaCluster(chart, 'events', unchecked({ ...required(), resources: { cpu: Cpu.units(2) } })),
-      'Write resources: { cpu: { request: Cpu.units(2) } }',
+      'fix: resources: { cpu: { request: Cpu.units(2) } }',
     ],
     [
       'a failure instead of guarantees',
       () => new KafkaCluster(chart, 'events', unchecked({ ...required(), guarantees: Failure.ZONE })),
-      'Write guarantees: { survives: Failure.ZONE }',
+      'fix: guarantees: { survives: Failure.ZONE }',
     ],
     [
       'a string instead of a Secret',
       () => KafkaAuthentication.scram(unchecked({ secret: 'shop' } as object)),
-      "Write secret: Secret.fromSecretName(chart, '...', '...')",
+      "fix: secret: Secret.fromSecretName(chart, '...', '...')",
     ],
     [
       'a string instead of options',
       () => KafkaAuthentication.scram('shop' as any),
-      'got a text, expected an object with the prop secret. Write KafkaAuthentication.scram({ ... })',
+      'got a text, expected an object with the prop secret\n  fix: KafkaAuthentication.scram({ ... })',
     ],
     [
       'the name of a factory',
       () => new KafkaCluster(chart, 'events', required()).addUser('shop', unchecked({ authentication: 'scram' })),
-      'Write authentication: KafkaAuthentication.scram()',
+      'fix: authentication: KafkaAuthentication.scram()',
     ],
     [
       'a factory that is not called',
@@ -233,7 +232,7 @@ describe('values of a wrong type', () => {
           'shop',
           unchecked({ authentication: KafkaAuthentication.scram }),
         ),
-      'orders/logs: addUser: authentication: got the function scram, expected a value of type KafkaAuthentication. Write authentication: KafkaAuthentication.scram()',
+      'orders/logs: addUser: authentication: got the function scram, expected a value of type KafkaAuthentication\n  fix: authentication: KafkaAuthentication.scram()',
     ],
   ])('%s is refused', (_, declare, expected) => {
     expect(declare).toThrow(expected);
@@ -248,12 +247,12 @@ describe('values of a wrong type', () => {
           'events',
           unchecked({ ...required(), acceptedRisks: Risk.accept(Rule.STORAGE_DURABLE, 'rebuilt from the log') }),
         ),
-      'orders/events: acceptedRisks: got an instance of Risk, expected a list of type Risk[]. Write acceptedRisks: [Risk.accept(...)]',
+      'orders/events: acceptedRisks: got an instance of Risk, expected a list of type Risk[]\n  fix: acceptedRisks: [Risk.accept(...)]',
     ],
     [
       'a number outside of a list',
       () => new KafkaCluster(chart, 'events', unchecked({ ...required(), draining: 3 })),
-      'orders/events: draining: got 3, expected a list of type number[]. Write draining: [3]',
+      'orders/events: draining: got 3, expected a list of type number[]\n  fix: draining: [3]',
     ],
     [
       'a string outside of a list',
@@ -265,22 +264,22 @@ describe('values of a wrong type', () => {
             allowedSourceRanges: '10.0.0.0/8',
           }),
         ),
-      "KafkaExternalAccess.loadBalancer: allowedSourceRanges: got '10.0.0.0/8', expected a list of type string[]. Write allowedSourceRanges: ['10.0.0.0/8']",
+      "KafkaExternalAccess.loadBalancer: allowedSourceRanges: got '10.0.0.0/8', expected a list of type string[]\n  fix: allowedSourceRanges: ['10.0.0.0/8']",
     ],
     [
       'numbers instead of strings',
       () => Platform.aks(unchecked({ region: 'eastus', zones: [1, 2, 3] })),
-      "Platform.aks: zones: got [1, 2, 3], expected a list of type string[]. Write zones: ['1', '2', '3']",
+      "Platform.aks: zones: got [1, 2, 3], expected a list of type string[]\n  fix: zones: ['1', '2', '3']",
     ],
     [
       'a number instead of a duration',
       () => Scrape.podMonitor(unchecked({ every: 30 })),
-      'Scrape.podMonitor: every: got 30, expected a value of type Duration. Write every: Duration.seconds(30)',
+      'Scrape.podMonitor: every: got 30, expected a value of type Duration\n  fix: every: Duration.seconds(30)',
     ],
     [
       'missing options',
       () => (Checkpoints.claim as any)('models'),
-      "Checkpoints.claim: options: got nothing, expected an object with the props every, takes, localCopy, mountAt. Write Checkpoints.claim('models', { every: Duration.minutes(10), takes: Duration.minutes(10) })",
+      "Checkpoints.claim: options: got nothing, expected an object with the props every, takes, localCopy, mountAt\n  fix: Checkpoints.claim('models', { every: Duration.minutes(10), takes: Duration.minutes(10) })",
     ],
   ])('%s: the error names the prop', (_, declare, expected) => {
     expect(declare).toThrow(new Error(expected));
@@ -289,7 +288,7 @@ describe('values of a wrong type', () => {
   test('all are in one error', () => {
     expect(
       () => new KafkaCluster(chart, 'events', unchecked({ ...required(), replicas: '3', guarantees: Failure.ZONE })),
-    ).toThrow(/replicas: got '3'.*\n.*guarantees: got 'zone'|guarantees: got 'zone'.*\n.*replicas: got '3'/);
+    ).toThrow(/replicas: got '3'(.|\n )*\n.*guarantees: got 'zone'|guarantees: got 'zone'.*\n.*replicas: got '3'/);
     expect(warnings()).toEqual([]);
   });
 
@@ -336,7 +335,7 @@ describe('classes', () => {
     class Events extends KafkaCluster {}
     const props = { ...required(), guarantes: { survives: Failure.NODE } };
     expect(() => new Events(chart, 'events', props)).toThrow(
-      "orders/events: guarantes: there is no such prop. Write guarantees: { ... }, or don't pass it to super() if it is a prop of the subclass",
+      "orders/events: guarantes: there is no such prop\n  fix: guarantees: { ... }\n  or:  don't pass it to super() if it is a prop of the subclass",
     );
     class OwnEvents extends KafkaCluster {
       public readonly own: object;
@@ -354,7 +353,7 @@ describe('classes', () => {
     expect(Platform.aks).toHaveBeenCalledTimes(1);
     mocked.mockRestore();
     expect(() => Platform.aks(unchecked({ regions: 'eastus' }))).toThrow(
-      "there is no such prop. Write region: 'eastus'",
+      "there is no such prop\n  fix: region: 'eastus'",
     );
   });
 });

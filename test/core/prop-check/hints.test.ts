@@ -91,16 +91,16 @@ describe('a value of a wrong type is in the hint', () => {
 
 test.each<[() => unknown, string]>([
   // versions
-  [() => d.PostgresVersion.of('16'), "Write PostgresVersion.of('16.15')"],
-  [() => d.PostgresVersion.of('17.4-alpine'), "Write PostgresVersion.of('17.4')"],
-  [() => d.FlinkVersion.of('2.2'), "Write FlinkVersion.of('2.2.0')"],
-  [() => d.FlinkVersion.of('v1_20'), "Write FlinkVersion.of('1.20.0')"],
-  [() => d.SparkVersion.of('3.5'), "Write SparkVersion.of('3.5.0')"],
-  [() => d.KafkaVersion.of('4.2'), "Write KafkaVersion.of('4.2.0')"],
-  [() => d.KafkaStreamsVersion.of('3.9'), "Write KafkaStreamsVersion.of('3.9.0')"],
-  [() => d.ValkeyVersion.of('9'), "Write ValkeyVersion.of('9."],
-  [() => d.CassandraVersion.of('5.0'), "Write CassandraVersion.of('5.0.9')"],
-  [() => new d.CloudNativePg(chart(), 'cnpg', { version: '1.31' }), "Write version: '1.31.0'"],
+  [() => d.PostgresVersion.of('16'), "fix: PostgresVersion.of('16.15')"],
+  [() => d.PostgresVersion.of('17.4-alpine'), "fix: PostgresVersion.of('17.4')"],
+  [() => d.FlinkVersion.of('2.2'), "fix: FlinkVersion.of('2.2.0')"],
+  [() => d.FlinkVersion.of('v1_20'), "fix: FlinkVersion.of('1.20.0')"],
+  [() => d.SparkVersion.of('3.5'), "fix: SparkVersion.of('3.5.0')"],
+  [() => d.KafkaVersion.of('4.2'), "fix: KafkaVersion.of('4.2.0')"],
+  [() => d.KafkaStreamsVersion.of('3.9'), "fix: KafkaStreamsVersion.of('3.9.0')"],
+  [() => d.ValkeyVersion.of('9'), "fix: ValkeyVersion.of('9."],
+  [() => d.CassandraVersion.of('5.0'), "fix: CassandraVersion.of('5.0.9')"],
+  [() => new d.CloudNativePg(chart(), 'cnpg', { version: '1.31' }), "fix: version: '1.31.0'"],
   // quantities
   [() => d.DataStorage.persistent('1.5T'), 'Size.gibibytes(1536)'],
   [() => d.DataStorage.persistent(500), 'Size.gibibytes(500)'],
@@ -115,15 +115,15 @@ test.each<[() => unknown, string]>([
     'targetUtilization: 0.6',
   ],
   // settings
-  [() => topic({ 'retention.hours': '24' }), "Write 'retention.ms': '86400000'"],
-  [() => topic({ 'log.retention.minutes': '5' }), "Write 'retention.ms': '300000'"],
-  [() => topic({ 'retention.gb': '2' }), "Write 'retention.bytes': '2147483648'"],
-  [() => topic({ 'retention.ms': '3d' }), "Write 'retention.ms': '259200000'"],
+  [() => topic({ 'retention.hours': '24' }), "fix: write 'retention.ms': '86400000'"],
+  [() => topic({ 'log.retention.minutes': '5' }), "fix: write 'retention.ms': '300000'"],
+  [() => topic({ 'retention.gb': '2' }), "fix: write 'retention.bytes': '2147483648'"],
+  [() => topic({ 'retention.ms': '3d' }), "fix: write 'retention.ms': '259200000'"],
   [() => kafka({ config: { 'log.retention.days': '3' } }), "'log.retention.ms': '259200000'"],
-  [() => postgres({ config: { shared_buffers: '256Mi' } }), "Write shared_buffers: '256MB'"],
-  [() => postgres({ config: { statement_timeout: '5m' } }), "Write statement_timeout: '5min'"],
-  [() => valkey({ config: { appendfsync: 'Always' } }), "Write 'appendfsync': 'always'"],
-  [() => cassandra({ jvmOptions: ['-Xmx6g'] }), 'Write heap: Size.gibibytes(6)'],
+  [() => postgres({ config: { shared_buffers: '256Mi' } }), "fix: shared_buffers: '256MB'"],
+  [() => postgres({ config: { statement_timeout: '5m' } }), "fix: statement_timeout: '5min'"],
+  [() => valkey({ config: { appendfsync: 'Always' } }), "fix: write 'appendfsync': 'always'"],
+  [() => cassandra({ jvmOptions: ['-Xmx6g'] }), 'fix: heap: Size.gibibytes(6)'],
   // names from other tools
   [() => kafka({ resources: { limits: { memory: '12Gi' } } }), 'memory: { limit: Size.gibibytes(12) }'],
   [() => kafka().addTopic('clicks', { partitions: 1, retention: '3d' }), "'retention.ms': '259200000'"],
@@ -131,46 +131,46 @@ test.each<[() => unknown, string]>([
   [() => training({ gpus: 4 }), 'accelerators: Accelerator.nvidia({ perWorker: 4 })'],
   [() => training({ timeout: '48h' }), 'deadline: Duration.hours(48)'],
   // choices
-  [() => d.Platform.onPrem({ fullDnsNames: 'no' }), 'Write fullDnsNames: false'],
-  [() => d.Platform.gke({ region: 'us-east1', autopilot: 0 }), 'Write autopilot: false'],
+  [() => d.Platform.onPrem({ fullDnsNames: 'no' }), 'fix: fullDnsNames: false'],
+  [() => d.Platform.gke({ region: 'us-east1', autopilot: 0 }), 'fix: autopilot: false'],
   [() => kafka({ guarantees: { keepsAcknowledgedWrites: 'off' } }), 'keepsAcknowledgedWrites: false'],
-  [() => d.Platform.onPrem({ serviceMesh: 'Linkerd2' }), 'Write serviceMesh: ServiceMesh.LINKERD'],
+  [() => d.Platform.onPrem({ serviceMesh: 'Linkerd2' }), 'fix: serviceMesh: ServiceMesh.LINKERD'],
   [() => kafka({ decision: { data: 'caches' } }), 'data: DataRole.CACHE'],
   [() => kafka({ decision: { onCall: 'Always' } }), 'onCall: OnCall.ALWAYS'],
-  [() => d.Sweep.list([{ lr: '1' }], { best: 'high' }), 'Write best: BestScore.HIGHEST'],
-  [() => d.Sweep.list([{ lr: '1' }], { best: 'max' }), 'one of BestScore.LOWEST, BestScore.HIGHEST. Write best: ...'],
-  [() => valkey({ config: { 'maxmemory-policy': 'volatile-ttl' } }), 'Write eviction: ValkeyEviction.VOLATILE_TTL'],
-  [() => valkey({ config: { 'down-after-milliseconds': '8000' } }), 'Write failoverAfter: Duration.seconds(8)'],
+  [() => d.Sweep.list([{ lr: '1' }], { best: 'high' }), 'fix: best: BestScore.HIGHEST'],
+  [() => d.Sweep.list([{ lr: '1' }], { best: 'max' }), 'one of BestScore.LOWEST, BestScore.HIGHEST\n  fix: best: ...'],
+  [() => valkey({ config: { 'maxmemory-policy': 'volatile-ttl' } }), 'fix: eviction: ValkeyEviction.VOLATILE_TTL'],
+  [() => valkey({ config: { 'down-after-milliseconds': '8000' } }), 'fix: failoverAfter: Duration.seconds(8)'],
   // spellings
-  [() => d.Platform.eks({ region: 'eu-west-2', storageClass: 'gp3', zones: ['2b'] }), "Write 'b' instead"],
-  [() => d.Platform.gke({ region: 'us-east1', zones: ['us-east1d'] }), "Write 'd' instead"],
-  [() => d.Platform.aks({ region: 'eastus', zones: ['zone-2'] }), "Write '2' instead"],
-  [() => d.Platform.onPrem({ kubernetesVersion: '>=1.31' }), "Write kubernetesVersion: '1.31'"],
-  [() => d.Platform.onPrem({ clusterDomain: 'k8s.Example.com.' }), "Write clusterDomain: 'k8s.example.com'"],
-  [() => d.Platform.onPrem({ egress: { apiServerPorts: [6443, 0] } }), 'Write apiServerPorts: [6443]'],
+  [() => d.Platform.eks({ region: 'eu-west-2', storageClass: 'gp3', zones: ['2b'] }), "fix: write 'b' instead"],
+  [() => d.Platform.gke({ region: 'us-east1', zones: ['us-east1d'] }), "fix: write 'd' instead"],
+  [() => d.Platform.aks({ region: 'eastus', zones: ['zone-2'] }), "fix: write '2' instead"],
+  [() => d.Platform.onPrem({ kubernetesVersion: '>=1.31' }), "fix: kubernetesVersion: '1.31'"],
+  [() => d.Platform.onPrem({ clusterDomain: 'k8s.Example.com.' }), "fix: clusterDomain: 'k8s.example.com'"],
+  [() => d.Platform.onPrem({ egress: { apiServerPorts: [6443, 0] } }), 'fix: apiServerPorts: [6443]'],
   [() => kafka({ decision: { name: 'shop events' } }), "name: 'shop-events'"],
-  [() => kafka({ config: { 'num io threads': '4' } }), "Write the name 'num.io.threads'"],
-  [() => topic({ cleanupPolicy: 'compact, delete' }), "Write config: { 'cleanup.policy': 'compact,delete' }"],
-  [() => cassandra({ jvmOptions: ['-Da=1 Db=2'] }), "Write jvmOptions: ['-Da=1', '-Db=2']"],
-  [() => training({ run: 'V1.2' }), "Write run: 'v1-2'"],
-  [() => training({ image: 'https://a.io/tune:V1' }), "Write image: 'a.io/tune:V1'"],
-  [() => training({ image: 'a.io/Tune:V1' }), "Write image: 'a.io/tune:V1'"],
-  [() => training({ command: 'python a.py && ls' }), "Write command: ['sh', '-c', 'python a.py && ls']"],
-  [() => kafka({ imageRegistry: 'https://a.io/mirror/' }), "Write imageRegistry: 'a.io/mirror'"],
-  [() => kafka().addTopic('page views', { partitions: 1 }), "Write addTopic('page-views', ...)"],
-  [() => d.DataStorage.persistent(Size.gibibytes(1), { storageClass: 'Fast_SSD' }), "Write storageClass: 'fast-ssd'"],
-  [() => d.Platform.aks({ region: 'West Europe' }), "Write region: 'westeurope'"],
-  [() => d.Platform.eks({ region: 'eu-west-2a', storageClass: 'gp3' }), "Write region: 'eu-west-2'"],
-  [() => d.Platform.gke({ region: 'europe-west4-a' }), "Write region: 'europe-west4'"],
-  [() => d.ObjectStore.s3({ bucket: 's3://kiwi' }), "Write bucket: 'kiwi'"],
-  [() => d.ObjectStore.s3({ bucket: 's3://kiwi/daily/' }), "Write bucket: 'kiwi', path: 'daily'"],
+  [() => kafka({ config: { 'num io threads': '4' } }), "fix: write the name 'num.io.threads'"],
+  [() => topic({ cleanupPolicy: 'compact, delete' }), "fix: config: { 'cleanup.policy': 'compact,delete' }"],
+  [() => cassandra({ jvmOptions: ['-Da=1 Db=2'] }), "fix: jvmOptions: ['-Da=1', '-Db=2']"],
+  [() => training({ run: 'V1.2' }), "fix: run: 'v1-2'"],
+  [() => training({ image: 'https://a.io/tune:V1' }), "fix: image: 'a.io/tune:V1'"],
+  [() => training({ image: 'a.io/Tune:V1' }), "fix: image: 'a.io/tune:V1'"],
+  [() => training({ command: 'python a.py && ls' }), "fix: command: ['sh', '-c', 'python a.py && ls']"],
+  [() => kafka({ imageRegistry: 'https://a.io/mirror/' }), "fix: imageRegistry: 'a.io/mirror'"],
+  [() => kafka().addTopic('page views', { partitions: 1 }), "fix: addTopic('page-views', ...)"],
+  [() => d.DataStorage.persistent(Size.gibibytes(1), { storageClass: 'Fast_SSD' }), "fix: storageClass: 'fast-ssd'"],
+  [() => d.Platform.aks({ region: 'West Europe' }), "fix: region: 'westeurope'"],
+  [() => d.Platform.eks({ region: 'eu-west-2a', storageClass: 'gp3' }), "fix: region: 'eu-west-2'"],
+  [() => d.Platform.gke({ region: 'europe-west4-a' }), "fix: region: 'europe-west4'"],
+  [() => d.ObjectStore.s3({ bucket: 's3://kiwi' }), "fix: bucket: 'kiwi'"],
+  [() => d.ObjectStore.s3({ bucket: 's3://kiwi/daily/' }), "fix: bucket: 'kiwi', path: 'daily'"],
   [
     () => d.ObjectStore.s3Compatible({ bucket: 'kiwi', endpoint: 'minio:9000', secretName: 'a' }),
-    "Write endpoint: 'https://minio:9000'",
+    "fix: endpoint: 'https://minio:9000'",
   ],
   [() => d.KafkaExternalAccess.nodePort({ bootstrapHost: 'Kafka.a.io:9094', firstNodePort: 30100 }), "'kafka.a.io'"],
   [() => d.Platform.onPrem({ egress: { apiServerAddresses: ['10.1.2.3'] } }), "['10.1.2.3/32']"],
-  [() => d.Savepoint.to('1.2.3'), "Write '1-2-3'"],
+  [() => d.Savepoint.to('1.2.3'), "fix: write '1-2-3'"],
   [() => flink({ jar: 'https://a.io/count.jar' }), "jar: 'local:///opt/flink/usrlib/count.jar'"],
   [() => spark({ file: '/work/count.py' }), "file: 'local:///work/count.py'"],
   [() => d.KafkaMirrorSource.external({ bootstrapServers: 'SSL://a:9093, b:9093' }), "'a:9093,b:9093'"],
@@ -210,7 +210,7 @@ describe('a name at another level', () => {
     [kafka, { resources: { storageSize: '70Gi' } }, 'storage: DataStorage.persistent(Size.gibibytes(70))'],
     [development, { memory: '1Gi' }, 'resources: { memory: { limit: Size.gibibytes(1) } }'],
   ])('leads to the prop with the value, which ends the error (%#)', (declare, props, code) => {
-    expect(messageOf(() => declare(props))).toContain(`no such prop. Write ${code} instead`);
+    expect(messageOf(() => declare(props))).toContain(`no such prop\n  fix: ${code} instead`);
     expect(messageOf(() => declare(evaluateProps(code)))).not.toMatch(/no such prop|got /);
   });
 
@@ -218,13 +218,13 @@ describe('a name at another level', () => {
     const operator = d.CloudNativePg.existing({ version: '1.30.2' });
     const platform = d.Platform.onPrem({ kubernetesVersion: '1.34' });
     expect(messageOf(() => postgres({ operator, platform, pooler: { instances: 4 } }))).toContain(
-      'Write pooler: { replicas: 4 } instead',
+      'fix: pooler: { replicas: 4 } instead',
     );
   });
 
   test('leads from a framework to its construct', () => {
     expect(messageOf(() => d.PyTorch.distributed({ nodes: 2, gpus: 8 }))).toContain(
-      `Write ${GPUS} in the construct that takes this PyTorch instead`,
+      `fix: ${GPUS} in the construct that takes this PyTorch instead`,
     );
   });
 
@@ -246,7 +246,7 @@ test('the hint for a user that exists names the prop of the construct', () => {
     () => new d.KafkaConnect(scope, 'connect', { kafka: events, replicas: 2 }),
     () => new d.StreamProcessor(scope, 'fraud', { application: flink(), parallelism: 1, reads: [orders] }),
     () => new d.BatchJob(scope, 'report', { application: spark(), executors: 1, run: 'r1', reads: [orders] }),
-  ].map((declare) => /Write (\w+)/.exec(messageOf(declare))?.[1]);
+  ].map((declare) => /fix: (\w+): /.exec(messageOf(declare))?.[1]);
   expect(hints).toEqual(['connectName', 'processorName', 'jobName']);
 });
 

@@ -35,10 +35,14 @@ function secondRun(text: string): any[] {
 
 test('one error lists missing props, wrong types, misspelled names and the namespace', () => {
   expect(firstRun((chart) => new d.KafkaCluster(chart, 'events', { replica: 1, storage: '500Gi' }))).toBe(
-    `apps/events: replica: there is no such prop. Write replicas: 1
-apps/events: version: this required prop is missing. Add it
-apps/events: storage: got '500Gi', expected a value of type DataStorage. Write storage: DataStorage.persistent(Size.gibibytes(500))
-apps/events: namespace: got none, expected the chart's namespace, because names and certificates contain it. Write new Chart(app, 'apps', { namespace: 'apps' })
+    `apps/events: replica: there is no such prop
+  fix: replicas: 1
+apps/events: version: this required prop is missing
+  fix: add it
+apps/events: storage: got '500Gi', expected a value of type DataStorage
+  fix: storage: DataStorage.persistent(Size.gibibytes(500))
+apps/events: namespace: got none, expected the chart's namespace, because names and certificates contain it
+  fix: new Chart(app, 'apps', { namespace: 'apps' })
 
 A whole declaration, with your values and examples for the rest:
 
@@ -190,11 +194,11 @@ test('other calls list all their missing props too', () => {
 
 describe('a private constructor', () => {
   test.each([
-    ['FlinkApplication', 'Write new StreamProcessor() with application: FlinkApplication.jar(...) or'],
-    ['SparkApplication', 'Write new StreamProcessor() with application: SparkApplication.jar(...) or'],
-    ['PyTorch', 'Write new TrainingJob() with framework: PyTorch.distributed(...)'],
-    ['KafkaTopic', 'Use kafkaCluster.addTopic(...)'],
-    ['PostgresDatabase', 'Use postgresCluster.addDatabase(...)'],
+    ['FlinkApplication', 'fix: new StreamProcessor() with application: FlinkApplication.jar(...) or'],
+    ['SparkApplication', 'fix: new StreamProcessor() with application: SparkApplication.jar(...) or'],
+    ['PyTorch', 'fix: new TrainingJob() with framework: PyTorch.distributed(...)'],
+    ['KafkaTopic', 'fix: use kafkaCluster.addTopic(...)'],
+    ['PostgresDatabase', 'fix: use postgresCluster.addDatabase(...)'],
   ] as const)('of %s names the call that works', (name, hint) => {
     const text = firstRun((chart) => new d[name](chart, 'mistaken', {}));
     expect(text).toContain(`apps/mistaken: new ${name}: ${name} is not a construct`);
@@ -202,12 +206,12 @@ describe('a private constructor', () => {
   });
 
   test('is refused although it would work', () => {
-    expect(() => new d.KafkaVersion('4.3.1')).toThrow('this constructor is private. Use KafkaVersion.of(...)');
+    expect(() => new d.KafkaVersion('4.3.1')).toThrow('this constructor is private\n  fix: use KafkaVersion.of(...)');
   });
 });
 
 test('a required prop is missing although the call could do without it', () => {
   expect(() => d.Platform.eks({ region: 'us-east-1' })).toThrow(
-    "Platform.eks: storageClass: got nothing, expected a string. Write storageClass: '...'",
+    "Platform.eks: storageClass: got nothing, expected a string\n  fix: storageClass: '...'",
   );
 });

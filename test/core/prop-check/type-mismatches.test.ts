@@ -133,7 +133,7 @@ test('the calls reach each struct, except those that only methods of interfaces 
 
 test('the text false is no boolean, and the fix keeps its meaning', () => {
   expect(() => d.PostgresExternalAccess.loadBalancer({ host: 'db.example.com', internet: 'false' })).toThrow(
-    "internet: got 'false', expected a boolean. Write internet: false",
+    "internet: got 'false', expected a boolean\n  fix: internet: false",
   );
 });
 
@@ -141,7 +141,7 @@ test('a value of a map is named by its key, and the other values are not printed
   const environment = { TOKEN: 'hunter2', THREADS: 4, UNSET: undefined };
   const error = errorOf(() => d.Platform.onPrem({ pods: { environment } }));
   expect(error).toContain(
-    "pods.environment['THREADS']: got 4, expected a string. Write pods: { environment: { 'THREADS': '4' } }",
+    "pods.environment['THREADS']: got 4, expected a string\n  fix: pods: { environment: { 'THREADS': '4' } }",
   );
   expect(error).toContain("pods.environment['UNSET']: got nothing");
   expect(error).not.toContain('hunter2');

@@ -18,9 +18,9 @@ test('a factory is called by its name', () => {
 
 test('a method and a struct name the prop that was meant', () => {
   expect(UntypedCall.errorOf('KafkaCluster', ['orders'], { partition: 12 }, 'addTopic')).toBe(
-    'KafkaCluster.addTopic: partition: there is no such prop. Write partitions: 12',
+    'KafkaCluster.addTopic: partition: there is no such prop\n  fix: partitions: 12',
   );
-  expect(UntypedCall.errorOf('PodOptions', [], { priority_clas: 'high' })).toContain("Write priorityClass: 'high'");
+  expect(UntypedCall.errorOf('PodOptions', [], { priority_clas: 'high' })).toContain("fix: priorityClass: 'high'");
 });
 
 test("Python's own error stays if the library has none, and the call creates nothing", () => {

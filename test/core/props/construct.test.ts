@@ -121,7 +121,7 @@ describe.each(['Default', 'Resource'])('the child ID %s', (id) => {
       d.Platform.onPrem({ kubernetesVersion: '1.34' }).applyTo(chart);
       return new Construct(new Construct(chart, 'OrderData'), 'Default');
     };
-    expect(() => declare(wrapper(), {})).toThrow(`Write ${prop}: 'order-data'`);
+    expect(() => declare(wrapper(), {})).toThrow(`fix: ${prop}: 'order-data'`);
     const scope = wrapper();
     declare(scope, { [prop]: 'order-data' });
     expect(JSON.stringify(Chart.of(scope).toJson())).toContain('"name":"order-data');

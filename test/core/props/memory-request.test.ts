@@ -91,7 +91,9 @@ describe.each<[string, string, (chart: Chart, resources: object) => unknown]>([
 
   test(`needs a request of ${needed}`, () => {
     const mebibytes = parseInt(needed);
-    expect(() => requests(requesting(mebibytes - 1))).toThrow(new RegExp(`${needed}.*Size.mebibytes.${mebibytes}`));
+    expect(() => requests(requesting(mebibytes - 1))).toThrow(
+      new RegExp(`${needed}.*\n  fix: .*Size.mebibytes.${mebibytes}`),
+    );
     expect(requests(requesting(mebibytes))).toHaveLength(1);
   });
 

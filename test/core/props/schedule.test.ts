@@ -42,7 +42,7 @@ test.each([
   '@every',
 ])('%j is no schedule', (schedule) => {
   expect(() => maxCronIntervalSeconds('db', 'backup.schedule', schedule)).toThrow(
-    /five fields.*Correct it; for example, backup: \{ schedule: '0 3 \* \* \*' \}/,
+    /five fields.*\n {2}fix: correct it; for example, backup: \{ schedule: '0 3 \* \* \*' \}/,
   );
 });
 
@@ -56,7 +56,7 @@ test.each([
   ['04:30', "'30 4 * * *'"],
   ['CRON_TZ=Asia/Tokyo 30 4 * * *', "'30 4 * * *', timeZone: 'Asia/Tokyo'"],
 ])('the hint for %j has the same times', (schedule, hint) => {
-  expect(() => resolveSchedule('job', { schedule })).toThrow(`Write schedule: ${hint}`);
+  expect(() => resolveSchedule('job', { schedule })).toThrow(`fix: schedule: ${hint}`);
 });
 
 test.each([
@@ -104,7 +104,7 @@ describe('the schedule of work', () => {
     ['Asia/Tokio', 'Asia/Tokyo'],
     ['New York', 'America/New_York'],
   ])("corrects the time zone '%s' in the hint", (timeZone, meant) => {
-    expect(() => resolveSchedule('job', { schedule: '@daily', timeZone })).toThrow(`Write timeZone: '${meant}'`);
+    expect(() => resolveSchedule('job', { schedule: '@daily', timeZone })).toThrow(`fix: timeZone: '${meant}'`);
   });
 
   test('refuses a time zone without a schedule', () => {

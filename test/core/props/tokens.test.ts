@@ -74,7 +74,7 @@ describe.each(KINDS)('%s', (kind) => {
       tokens('Token'),
       resolverOf(tokens('Token'), (name) => `Failed fetching value for output shop/${name}: Error: no stack`),
     );
-    expect(warnings()).toContain('Deploy the stack, and synthesize again');
+    expect(warnings()).toContain('fix: deploy the stack, and synthesize again');
   });
 });
 
@@ -94,13 +94,13 @@ test('a missing output is named with its construct', () => {
   const store = ObjectStore.s3({ bucket: '${Token[TOKEN.99]}' });
   flink(chartOn({}, { resolvers: [resolverOf(tokens('Token'))] }), { store });
   expect(warnings()).toMatch(
-    /^warning: shop\/fraud: \$\{Token\[TOKEN.99\]\}: .*Declare a CfnOutput or TerraformOutput[^\n]*\n$/,
+    /^warning: shop\/fraud: \$\{Token\[TOKEN.99\]\}: .*\n {2}fix: declare a CfnOutput or TerraformOutput[^\n]*\n$/,
   );
 });
 
 test('the region of a stack without an env gets another hint, because no output helps', () => {
   flink(chartOn({ region: '${Token[AWS.Region.4]}' }, { resolvers: [resolverOf(tokens('Token'))] }), {});
-  expect(warnings()).toMatch(/^[^\n]*Give the stack an env[^\n]*\n$/);
+  expect(warnings()).toMatch(/^.*\n {2}fix: give the stack an env.*\n$/);
 });
 
 test('the other clouds and the images of databases accept tokens', () => {

@@ -32,10 +32,10 @@ test.each<[string, () => unknown, string]>([
 });
 
 test.each<[unknown, string]>([
-  ['fsx/', "got 'fsx/', expected the absolute path of a folder, without a final slash. Write mountAt: '/fsx'"],
-  ['/mnt//a/../b', "Write mountAt: '/mnt/b'"],
-  ['/', "Write mountAt: '/mnt/shared'"],
-  ['/usr', "a volume at /usr would hide files that the container needs. Write mountAt: '/mnt/usr'"],
+  ['fsx/', "got 'fsx/', expected the absolute path of a folder, without a final slash\n  fix: mountAt: '/fsx'"],
+  ['/mnt//a/../b', "fix: mountAt: '/mnt/b'"],
+  ['/', "fix: mountAt: '/mnt/shared'"],
+  ['/usr', "a volume at /usr would hide files that the container needs\n  fix: mountAt: '/mnt/usr'"],
   ['/proc/a', 'would hide files'],
 ])('the mount path %j is refused', (mountAt, text) => {
   expect(() => SharedVolume.existing('team', { mountAt: mountAt as string })).toThrow(text);

@@ -21,10 +21,10 @@ test('a task that the operator does itself is accepted, and other tasks are refu
     new CustomWorkload(chart(), plan(), { name: 'flink-operator 1.15.0', duties }, []);
   expect(() => operated(Duty.STOP).addTask('backup', () => task(Duty.STOP))).not.toThrow();
   expect(() => operated(Duty.STOP).addTask('backup', () => task())).toThrow(
-    'streams: task backup: got a task that flink-operator 1.15.0 does not support, expected none, or one of stop. Run it with a separate Job',
+    'streams: task backup: got a task that flink-operator 1.15.0 does not support, expected none, or one of stop\n  fix: run it with a separate Job',
   );
   expect(() => operated().addTask('backup', () => task(Duty.STOP))).toThrow(
-    'got a task that flink-operator 1.15.0 does not support, expected none. Run it with a separate Job',
+    'got a task that flink-operator 1.15.0 does not support, expected none\n  fix: run it with a separate Job',
   );
 });
 

@@ -33,7 +33,7 @@ const install = (app: App, ...watches: string[]) =>
 const existing = (version: string, namespaceName = 'strimzi') =>
   StrimziOperator.existing({ version, namespaceName, watches: ['orders'] });
 const installed =
-  "operator: got strimzi 1.2.0 in elsewhere, and operators/strimzi has strimzi 1.2.0 in strimzi, which also watches orders, expected only one for each namespace, because two would revert each other's changes. Give both the same operator";
+  "operator: got strimzi 1.2.0 in elsewhere, and operators/strimzi has strimzi 1.2.0 in strimzi, which also watches orders, expected only one for each namespace, because two would revert each other's changes\n  fix: give both the same operator";
 
 test.each(['before', 'after'])(
   'a cluster is refused if the app installs another operator for its namespace, declared %s the cluster',

@@ -95,17 +95,17 @@ test('all props that the chart supports become its values', () => {
 
 test('invalid props are refused', () => {
   expect(() => asked({ watches: undefined })).toThrow(
-    'operators/kueue: watches: got none, expected the namespaces with jobs, because no objects can be created in these namespaces while the webhooks are down. ' +
-      "Write watches: ['research'], or watchesAll: true",
+    'operators/kueue: watches: got none, expected the namespaces with jobs, because no objects can be created in these namespaces while the webhooks are down\n  ' +
+      "fix: watches: ['research']\n  or:  watchesAll: true",
   );
   expect(() => asked({ excludes: ['events'] })).toThrow(
-    'operators/kueue: excludes: got events, together with watches, expected only one of them, because namespaces that are not listed in watches are excluded anyway. Remove excludes',
+    'operators/kueue: excludes: got events, together with watches, expected only one of them, because namespaces that are not listed in watches are excluded anyway\n  fix: remove excludes',
   );
   expect(() => asked({ watches: undefined, watchesAll: true, excludes: ['No'] })).toThrow(
     "operators/kueue: excludes: got 'No', expected the name of a namespace",
   );
   expect(() => asked({ frameworks: ['ray.io/rayjob'] })).toThrow(
-    "operators/kueue: frameworks: got 'ray.io/rayjob', expected some of batch/job, jobset.x-k8s.io/jobset, trainer.kubeflow.org/trainjob, kubeflow.org/tfjob, kubeflow.org/pytorchjob, sparkoperator.k8s.io/sparkapplication. Remove it",
+    "operators/kueue: frameworks: got 'ray.io/rayjob', expected some of batch/job, jobset.x-k8s.io/jobset, trainer.kubeflow.org/trainjob, kubeflow.org/tfjob, kubeflow.org/pytorchjob, sparkoperator.k8s.io/sparkapplication\n  fix: remove it",
   );
   expect(() => asked({ frameworks: [] })).toThrow('operators/kueue: frameworks: got none, expected at least one');
   expect(() => asked({ pods: { environment: { A: 'b' } } })).toThrow(

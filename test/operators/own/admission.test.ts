@@ -168,23 +168,23 @@ test.each<[string, OperatorWebhook, string, Partial<CustomResource> | undefined]
       [
         'a kind that the operator does not define',
         { validating: [{ kind: 'Cach' }] },
-        "controller.webhook: validating of Cach: got the kind 'Cach', expected one of Cache. Did you mean Cache?",
+        "controller.webhook: validating of Cach: got the kind 'Cach', expected one of Cache\n  fix: did you mean Cache?",
       ],
       [
         'a version that is not served',
         { mutating: [{ kind: 'Cache', version: 'v2' }] },
-        "mutating of Cache: got version 'v2', expected one that is served: v1. Did you mean v1?",
+        "mutating of Cache: got version 'v2', expected one that is served: v1\n  fix: did you mean v1?",
         both(),
       ],
       [
         'a timeout of 0 seconds',
         { validating: [{ kind: 'Cache', timeoutSeconds: 0 }] },
-        'timeoutSeconds: got 0, expected a whole number from 1 to 30. Write timeoutSeconds: 1',
+        'timeoutSeconds: got 0, expected a whole number from 1 to 30\n  fix: timeoutSeconds: 1',
       ],
       [
         'a timeout that is too long',
         { validating: [{ kind: 'Cache', timeoutSeconds: 31 }] },
-        'timeoutSeconds: got 31, expected a whole number from 1 to 30. Write timeoutSeconds: 30',
+        'timeoutSeconds: got 31, expected a whole number from 1 to 30\n  fix: timeoutSeconds: 30',
       ],
       [
         'a timeout with a fraction',

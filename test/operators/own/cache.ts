@@ -11,6 +11,7 @@ import {
   Schema,
   SchemaFormat,
 } from '../../../src';
+import { problemsOf } from '../../messages';
 
 /** A spec with most kinds of fields and options. */
 export function cacheSpec(): Schema {
@@ -112,7 +113,7 @@ export function complaints(act: () => unknown): string[] {
   try {
     act();
   } catch (error) {
-    return (error as Error).message.split('\n');
+    return problemsOf((error as Error).message);
   }
   return [];
 }

@@ -45,7 +45,7 @@ test.each<[string, () => string[], string]>([
   [
     'a resource without a storage version',
     () => resources({ versions: [cacheVersion(), cacheVersion({ name: 'v2' })] }),
-    'versions of Cache: got none with storage: true, expected exactly one storage version. Write storage: true in v2',
+    'versions of Cache: got none with storage: true, expected exactly one storage version\n  fix: storage: true in v2',
   ],
   [
     'a second storage version',
@@ -90,7 +90,7 @@ test.each<[string, () => string[], string]>([
   [
     'a column with an unknown path',
     () => column(PrinterColumnType.INTEGER, '.status.spec.replicas'),
-    "printer column 'C' of Cache v1: got '.status.spec.replicas', which is not a valid path in the schema, expected a path such as '.spec.replicas'. Did you mean .spec.replicas?",
+    "printer column 'C' of Cache v1: got '.status.spec.replicas', which is not a valid path in the schema, expected a path such as '.spec.replicas'\n  fix: did you mean .spec.replicas?",
   ],
   [
     'a column with a path that does not begin with a dot',
@@ -150,7 +150,7 @@ test.each<[string, () => string[], string]>([
   [
     'a desired number of pods in the status',
     () => scale('.status.replicas'),
-    "scale.specReplicasPath of Cache v1: got '.status.replicas', which is not a valid path in the schema, expected a path such as '.spec.replicas'. Did you mean .spec.replicas?",
+    "scale.specReplicasPath of Cache v1: got '.status.replicas', which is not a valid path in the schema, expected a path such as '.spec.replicas'\n  fix: did you mean .spec.replicas?",
   ],
   [
     'an unknown current number of pods',

@@ -22,7 +22,7 @@ test('a controller that owns Roles and bindings, but may not grant rights, cause
     'controller.owns roles: got neither grants nor a permission to escalate, expected one of them',
   );
   expect(roles).toContain(
-    `List these permissions in grants, or let it grant any permission with permissions: [{ apiGroup: '${RBAC}', resource: 'roles', verbs: ['escalate'], clusterWide: true }]`,
+    `fix: list these permissions in grants\n  or:  let it grant any permission with permissions: [{ apiGroup: '${RBAC}', resource: 'roles', verbs: ['escalate'], clusterWide: true }]`,
   );
   expect(bindings).toContain('controller.owns rolebindings: got neither grants nor a permission to bind');
   expect(warnings({ ...OWNS, watchedNamespaces: ['shop'] })[0]).toContain("namespaces: ['shop'] }]");

@@ -25,9 +25,9 @@ test('a custom resource is written as the API server stores it', () => {
 test('every error in a spec is reported with its path', () => {
   expect(complaints(() => create({ spec: { verison: '7.2', replicas: 0 } }))).toEqual([
     'shop/sessions: spec.verison: got a field that the schema does not have, expected one of replicas, version, memory, eviction, storageClass, password, zones, ' +
-      'listeners, warm, maxUnavailable, labels, template. Did you mean version?',
-    'shop/sessions: spec.replicas: got 0, expected 1 or more. Write 1',
-    'shop/sessions: spec.version: got nothing, expected text. Write version',
+      'listeners, warm, maxUnavailable, labels, template\n  fix: did you mean version?',
+    'shop/sessions: spec.replicas: got 0, expected 1 or more\n  fix: write 1',
+    'shop/sessions: spec.version: got nothing, expected text\n  fix: write version',
   ]);
 });
 
@@ -36,7 +36,7 @@ test('a patched spec is validated too', () => {
   object.addJsonPatch(JsonPatch.replace('/spec/replicas', 4));
   expect(() => Testing.synth(chart)).not.toThrow();
   object.addJsonPatch(JsonPatch.replace('/spec/replicas', 40));
-  expect(() => Testing.synth(chart)).toThrow('spec.replicas: got 40, expected at most 9. Write 9 (after a patch)');
+  expect(() => Testing.synth(chart)).toThrow('spec.replicas after a patch: got 40, expected at most 9\n  fix: write 9');
 });
 
 test('a custom resource has the storage version, or the requested version', () => {
@@ -72,7 +72,7 @@ test('a storage version that is not served is not used', () => {
 test('a custom resource in a namespace that the controller does not watch is refused', () => {
   const controller = cacheController({ watchedNamespaces: ['bank'] });
   expect(complaints(() => create({ spec: { version: '7.2' } }, { controller }))).toEqual([
-    "shop/sessions: namespace: got 'shop', which the controller does not watch, expected one of bank. Add 'shop' to watchedNamespaces",
+    "shop/sessions: namespace: got 'shop', which the controller does not watch, expected one of bank\n  fix: add 'shop' to watchedNamespaces",
   ]);
   expect(complaints(() => create({ spec: { version: '7.2' } }, { controller }, ''))).toEqual([
     expect.stringContaining('namespace: got'),
@@ -100,9 +100,9 @@ test('a null that would change the spec if it is omitted is refused, and other n
   const resources = [cacheResource({ versions: [{ name: 'v1', spec }] })];
   expect(create({ spec: { b: null } }, { resources }).object.toJson().spec).toEqual({ a: 3 });
   expect(complaints(() => create({ spec: { a: null, c: [1, null], d: { x: { e: null } } } }, { resources }))).toEqual([
-    'shop/sessions: spec.a: got null, which cdk8s omits, so the API server would see 3, expected a value. Write one, or remove the null',
-    'shop/sessions: spec.c[1]: got null, which cdk8s omits, so the API server would see one item fewer, expected a value. Write one, or remove the null',
-    "shop/sessions: spec.d['x'].e: got null, which cdk8s omits, so the API server would see 1, expected a value. Write one, or remove the null",
+    'shop/sessions: spec.a: got null, which cdk8s omits, so the API server would see 3, expected a value\n  fix: write one\n  or:  remove the null',
+    'shop/sessions: spec.c[1]: got null, which cdk8s omits, so the API server would see one item fewer, expected a value\n  fix: write one\n  or:  remove the null',
+    "shop/sessions: spec.d['x'].e: got null, which cdk8s omits, so the API server would see 1, expected a value\n  fix: write one\n  or:  remove the null",
   ]);
 });
 

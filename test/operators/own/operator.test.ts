@@ -270,7 +270,7 @@ test.each<[string, () => unknown, string]>([
   [
     'a finalizer on an unknown kind',
     () => objectsOf({ finalizes: ['Cahce'] }),
-    "controller.finalizes: got 'Cahce', expected one of Cache. Did you mean Cache?",
+    "controller.finalizes: got 'Cahce', expected one of Cache\n  fix: did you mean Cache?",
   ],
   ['an invalid image', () => objectsOf({ image: 'Not An Image' }), "controller.image: got the image 'Not An Image'"],
   ['the user root', () => objectsOf({ user: 0 }), 'user of controller: got 0'],
@@ -284,7 +284,7 @@ test.each<[string, () => unknown, string]>([
   [
     'an unknown kind',
     () => cacheOperator().resource('Cach'),
-    "resource: got 'Cach', expected one of Cache. Did you mean Cache?",
+    "resource: got 'Cach', expected one of Cache\n  fix: did you mean Cache?",
   ],
   ['an unknown object', () => cacheOperator().object('Service', 'x'), 'object: got Service x'],
   ['an invalid operator name', () => cacheOperator({ operatorName: 'Cache_Operator' }), 'name: got "Cache_Operator"'],

@@ -104,7 +104,7 @@ test('a generated definition determines the rights, the webhooks, the types and 
   const create = (spec: any) =>
     kettle.create(new Chart(new App(), 'a', { namespace: 'a' }), 'one', { spec }).toJson().spec;
   expect(create({ liters: 2, water: { any: 1 } })).toEqual({ liters: 2, lid: 'shut', water: { any: 1 } });
-  expect(() => create({ litres: 2 })).toThrow('Did you mean liters?');
+  expect(() => create({ litres: 2 })).toThrow('fix: did you mean liters?');
 });
 
 test('files without definitions cause an error with the path of the construct', () => {

@@ -20,7 +20,7 @@ export const WRONG: WrongSchema[] = [
   {
     situation: 'a default that is too large',
     spec: () => Schema.object({ n: Schema.integer({ maximum: 3, default: 4 }) }),
-    told: 'spec.n: default: got 4, expected at most 3. Write 3',
+    told: 'spec.n: default: got 4, expected at most 3\n  fix: write 3',
   },
   {
     situation: 'a default of another type',
@@ -30,7 +30,7 @@ export const WRONG: WrongSchema[] = [
   {
     situation: 'a default with an unknown field',
     spec: () => Schema.object({ o: Schema.object({ a: optional }, { default: { b: 1 } }) }),
-    told: 'spec.o: default.b: got a field that the schema does not have, expected one of a. Did you mean a?',
+    told: 'spec.o: default.b: got a field that the schema does not have, expected one of a\n  fix: did you mean a?',
   },
   {
     situation: 'a default that lacks a field',
@@ -51,7 +51,7 @@ export const WRONG: WrongSchema[] = [
   {
     situation: 'an unknown key',
     spec: () => Schema.object({ l: Schema.mapList(['nmae'], item) }),
-    told: "spec.l: keys: got 'nmae', expected fields of the items: name, port. Did you mean name?",
+    told: "spec.l: keys: got 'nmae', expected fields of the items: name, port\n  fix: did you mean name?",
   },
   {
     situation: 'a list by key without keys',
@@ -81,7 +81,7 @@ export const WRONG: WrongSchema[] = [
   {
     situation: 'a set of objects',
     spec: () => Schema.object({ s: Schema.set(item) }),
-    told: 'spec.s: items of a set: got object, expected one of string, integer, number, boolean. Use Schema.mapList',
+    told: 'spec.s: items of a set: got object, expected one of string, integer, number, boolean\n  fix: use Schema.mapList',
   },
   {
     situation: 'a set with items that may be null',
@@ -177,7 +177,7 @@ export const WRONG: WrongSchema[] = [
   {
     situation: 'an infinite limit',
     spec: () => Schema.object({ a: Schema.number({ maximum: Infinity }) }),
-    told: 'spec.a: maximum: got Infinity, expected a number. Remove it',
+    told: 'spec.a: maximum: got Infinity, expected a number\n  fix: remove it',
     accepted: true,
   },
   {

@@ -150,6 +150,8 @@ describe('files that are mounted directly', () => {
   });
 
   test('are refused for a member that needs its zone', () => {
-    expect(() => render({ ...direct('a'), prepare: { zones: ['a'] } })).toThrow(/filesPath of .*Remove filesPath/);
+    expect(() => render({ ...direct('a'), prepare: { zones: ['a'] } })).toThrow(
+      /filesPath of .*\n {2}fix: remove filesPath/,
+    );
   });
 });

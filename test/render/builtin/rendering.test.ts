@@ -372,7 +372,7 @@ describe('a Job that ends', () => {
   test('when the first index is done needs Kubernetes 1.31', () => {
     const plan = training();
     expect(() => render({ ...plan, site: { ...plan.site, kubernetesMinor: 30 } })).toThrow(
-      'job.successPolicy of worker: got first on Kubernetes 1.30, expected Kubernetes 1.31',
+      'job.successPolicy of worker: got first with Kubernetes 1.30, expected Kubernetes 1.31',
     );
   });
 
@@ -572,7 +572,7 @@ describe('a Job whose pods find each other', () => {
         environment: { ROLE: 'x' },
         ...roles({ name: 'a', replicas: 1, environment: { ROLE: 'a' } }, { name: 'b', replicas: 2 }),
       },
-      'environment variable ROLE of member: the library already sets this variable in each pod. Remove ROLE from environment',
+      'environment variable ROLE of member: the library already sets this variable in each pod\n  fix: remove ROLE from environment',
     ],
     [
       'an exit code that is both ignored and fatal',
@@ -606,12 +606,12 @@ describe('variables', () => {
     [
       'a variable with a value and a Secret',
       { environment: { TOKEN: 'x' }, secretVariables: [{ name: 'TOKEN', secretName: 's', key: 'k' }] },
-      'environment variable TOKEN of member: it is set twice, at least once from a Secret. Remove or rename a declaration of TOKEN in your program',
+      'environment variable TOKEN of member: it is set twice, at least once from a Secret\n  fix: remove or rename a declaration of TOKEN in your program',
     ],
     [
       'a variable with the name of the index',
       { ...gang, environment: { JOB_COMPLETION_INDEX: '0' }, indexedEnvironment: { RANK: '{index}' } },
-      'environment variable JOB_COMPLETION_INDEX of member: the library already sets this variable in each pod. Remove JOB_COMPLETION_INDEX from environment',
+      'environment variable JOB_COMPLETION_INDEX of member: the library already sets this variable in each pod\n  fix: remove JOB_COMPLETION_INDEX from environment',
     ],
   ])('refused: %s', (_, change, text) => {
     expect(() => owner(alone(change))).toThrow(text);
@@ -685,7 +685,7 @@ describe('names', () => {
   test('of StatefulSets have at most 52 characters', () => {
     expect(fits(alone({}, { name: 'n'.repeat(45) }))).toEqual([]);
     expect(() => render(alone({}, { name: 'n'.repeat(46) }))).toThrow(
-      `name of the StatefulSet: got "${'n'.repeat(46)}-member" with 53 characters, expected at most 52. Shorten "${'n'.repeat(46)}" to 45 characters or fewer`,
+      `name of the StatefulSet: got "${'n'.repeat(46)}-member" with 53 characters, expected at most 52\n  fix: shorten "${'n'.repeat(46)}" to 45 characters or fewer`,
     );
   });
 
@@ -693,9 +693,9 @@ describe('names', () => {
     [
       'capitals',
       alone({}, { name: 'Thing' }),
-      'name: got "Thing", expected lower case letters, digits and hyphens, beginning with a letter and ending with a letter or a digit. Write "thing"',
+      'name: got "Thing", expected lower case letters, digits and hyphens, beginning with a letter and ending with a letter or a digit\n  fix: write "thing"',
     ],
-    ['a digit first', alone({}, { name: '9lives' }), 'Write "lives"'],
+    ['a digit first', alone({}, { name: '9lives' }), 'fix: write "lives"'],
     ['an empty name', alone({}, { name: '' }), 'name: got "", expected'],
     ['a namespace with dots', alone({}, { namespaceName: 'a.b' }), 'namespace: got "a.b"'],
     ['a long namespace', alone({}, { namespaceName: 'n'.repeat(64) }), 'namespace: got'],

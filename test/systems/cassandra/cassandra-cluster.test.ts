@@ -63,10 +63,14 @@ test.each<[string, object, RegExp]>([
   [
     'SimpleStrategy in a statement',
     { schema: ["ALTER KEYSPACE k WITH replication = {'class': 'SimpleStrategy'}"] },
-    /Remove 'ALTER KEYSPACE k ...' from schema/,
+    /fix: remove 'ALTER KEYSPACE k ...' from schema/,
   ],
-  ['a table that can be created only once', { schema: ['CREATE TABLE t (id int PRIMARY KEY)'] }, /Add IF NOT EXISTS$/],
-  ['a column that can be added only once', { schema: ['ALTER TABLE t ADD name text'] }, /Add IF NOT EXISTS$/],
+  [
+    'a table that can be created only once',
+    { schema: ['CREATE TABLE t (id int PRIMARY KEY)'] },
+    /fix: add IF NOT EXISTS$/,
+  ],
+  ['a column that can be added only once', { schema: ['ALTER TABLE t ADD name text'] }, /fix: add IF NOT EXISTS$/],
   ['a statement that deletes data each time', { schema: ['TRUNCATE t'] }, /would run again with each change/],
   ['a dropped column', { schema: ['ALTER TABLE t DROP IF EXISTS name'] }, /would run again with each change/],
   ['two statements in one text', { schema: [`${TABLE}; DROP TABLE t`] }, /one whole statement in each element/],
@@ -83,7 +87,7 @@ test.each<[string, Use, RegExp]>([
   [
     'a keyspace whose name needs quotes',
     (cluster) => cluster.addKeyspace('User-Profiles'),
-    /Write addKeyspace\('user_profiles'\)$/,
+    /fix: addKeyspace\('user_profiles'\)$/,
   ],
   ['a keyspace of the system', (cluster) => cluster.addKeyspace('system_auth'), /use this name themselves/],
   ['the same keyspace twice', (cluster) => ['k', 'k'].map((name) => cluster.addKeyspace(name)), /the same name twice/],

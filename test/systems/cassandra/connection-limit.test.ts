@@ -18,7 +18,7 @@ test('the limit of connections follows from the memory', () => {
 test('a declared limit is kept, and causes a warning if it does not fit', () => {
   expect(limitOf({ config: { [SETTING]: 30000 } })).toEqual({ limit: 30000, warnings: [] });
   for (const limit of [-1, 100000]) {
-    const warnings = [expect.stringContaining('Remove it to get 16384')];
+    const warnings = [expect.stringContaining('fix: remove it to get 16384')];
     expect(limitOf({ config: { [SETTING]: limit } })).toEqual({ limit, warnings });
   }
 });

@@ -40,7 +40,7 @@ test.each<[string, () => unknown, string]>([
   [
     'an unknown version',
     () => FlinkJars.kafka('toString'),
-    "Write FlinkJars.kafka('5.0.0-2.2'), or write { url, sha256 }",
+    "fix: FlinkJars.kafka('5.0.0-2.2')\n  or:  { url, sha256 }",
   ],
   [
     'a mirror with a login',
@@ -73,14 +73,14 @@ describe('the official image', () => {
   const DATABASE = "CREATE TABLE b WITH ('connector' = 'jdbc', 'url' = 'jdbc:postgresql://a/b', 'table-name' = 'b');";
 
   test.each<[string, FlinkJarDownload[], string, FlinkJarDownload[]]>([
-    [TOPIC, [], "lacks the connector 'kafka'. Add [...FlinkJars.kafka('5.0.0-2.2')] to jars", KAFKA],
+    [TOPIC, [], "lacks the connector 'kafka'\n  fix: add [...FlinkJars.kafka('5.0.0-2.2')] to jars", KAFKA],
     [
       TOPIC + DATABASE,
       [...KAFKA, POSTGRES[0]],
-      "lacks the connector 'jdbc'. Add [...FlinkJars.postgres('4.1.0-2.2')]",
+      "lacks the connector 'jdbc'\n  fix: add [...FlinkJars.postgres('4.1.0-2.2')]",
       [...KAFKA, ...POSTGRES],
     ],
-    [TOPIC.replace('json', 'avro'), KAFKA, "lacks the format 'avro'. Add [{ url, sha256 }]", [...KAFKA, OWN]],
+    [TOPIC.replace('json', 'avro'), KAFKA, "lacks the format 'avro'\n  fix: add [{ url, sha256 }]", [...KAFKA, OWN]],
     ["CREATE CATALOG lake WITH ('type' = 'iceberg');", [], "lacks the catalog type 'iceberg'", [OWN]],
     ["CREATE FUNCTION rate AS 'shop.Rate';", [], 'lacks the class of the function rate', [OWN]],
   ])('needs jars for %s', (definitions, tooFew, message, jars) => {
@@ -108,7 +108,7 @@ describe('the official image', () => {
   test('gets no advice to use jars for a later Flink', () => {
     expect(() =>
       synthSql({ image: 'flink:2.1.1', version: FlinkVersion.of('2.1.1'), statements: TOPIC + INSERT }),
-    ).toThrow("lacks the connector 'kafka'. Add [{ url, sha256 }]");
+    ).toThrow("lacks the connector 'kafka'\n  fix: add [{ url, sha256 }]");
   });
 
   test('has the connector for files, and the format CSV', () => {
@@ -130,7 +130,7 @@ describe('the official image', () => {
   ])('lacks %s, whatever the jars are', (name, application) => {
     expectAcceptableError(
       (acceptedRisks) => synthSql({}, () => ({ application, acceptedRisks })),
-      new RegExp(`lacks ${name}. Build an image`),
+      new RegExp(`lacks ${name}\n  fix: build an image`),
     );
   });
 });

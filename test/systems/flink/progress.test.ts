@@ -48,13 +48,13 @@ test.each([
 
 test.each(['soon', '10 parsecs', 'P', 'PT', ''])('%p is refused as a duration', (text) => {
   expect(complaint(() => parseFlinkSeconds('shop/fraud', 'heartbeat.timeout', text))).toBe(
-    `shop/fraud: config['heartbeat.timeout']: got '${text}', expected a duration, which is a whole number with a unit. Write 'heartbeat.timeout': '50 s'`,
+    `shop/fraud: config['heartbeat.timeout']: got '${text}', expected a duration, which is a whole number with a unit\n  fix: write 'heartbeat.timeout': '50 s'`,
   );
 });
 
 test('the hint for a fraction of a unit has the same duration', () => {
   expect(() => parseFlinkSeconds('shop/fraud', 'heartbeat.timeout', '1.5 min')).toThrow(
-    "Write 'heartbeat.timeout': '90 s'",
+    "fix: write 'heartbeat.timeout': '90 s'",
   );
 });
 
@@ -76,8 +76,8 @@ describe('transactions', () => {
 
   test('with a timeout that does not cover a checkpoint and a restart are reported', () => {
     expect(found(Duration.seconds(61))).toContain(
-      'time out after 61 s but may be open for 770 s (60 s between checkpoints, 600 s for a checkpoint, 110 s for a restart). ' +
-        'Set the transaction timeout to 780 s',
+      'time out after 61 s but may be open for 770 s (60 s between checkpoints, 600 s for a checkpoint, 110 s for a restart) [delivery/end-to-end]\n  ' +
+        'fix: set the transaction timeout to 780 s',
     );
   });
 
@@ -85,7 +85,7 @@ describe('transactions', () => {
     expect(found(Duration.seconds(780))).toBe('');
     const long = { 'execution.checkpointing.timeout': '20 min' };
     expect(found(Duration.minutes(15), long)).toContain(
-      'Set the checkpoint timeout to 729 s (execution.checkpointing.timeout)',
+      'fix: set the checkpoint timeout to 729 s (execution.checkpointing.timeout)',
     );
     expect(found(Duration.minutes(15), { 'execution.checkpointing.timeout': '729 s' })).toBe('');
   });

@@ -38,7 +38,7 @@ test('only the TaskManagers of a release may delete Jobs', () => {
 });
 
 test('state without release is refused, and the fix is accepted', () => {
-  const [, release] = /^shop\/fraud: release: .* Write release: '(.*)'/.exec(
+  const [, release] = /^shop\/fraud: release: .*\n {2}fix: release: '(.*)'/.exec(
     complaint(() => declare({ release: undefined })),
   )!;
   expect(jobOf({ release })).toBeDefined();
@@ -47,17 +47,17 @@ test('state without release is refused, and the fix is accepted', () => {
 const rollback = { restoreFrom: Savepoint.startOfRelease('1.10.0') };
 
 test.each<[string, Partial<StreamProcessorProps>, string]>([
-  ['the hash of a commit', { release: '5c8a1e0' }, "Write the pipeline's build number"],
+  ['the hash of a commit', { release: '5c8a1e0' }, "fix: write the pipeline's build number"],
   ['a pre-release', { release: '1.4.2-rc1' }, 'releases must have an order'],
-  ['an empty variable', { release: '' }, "Write the pipeline's build number"],
-  ['the operator', { release: '1', ...OPERATOR }, 'Remove release'],
-  ['a processor without state', { release: '1', state: undefined }, 'Remove release, or add state'],
-  ['a name of the last state', { restoreFrom: Savepoint.named('r8') }, 'Remove restoreFrom'],
-  ['a rollback without state', { ...rollback, state: undefined }, 'Add release, with a number above 1.10.0'],
+  ['an empty variable', { release: '' }, "fix: write the pipeline's build number"],
+  ['the operator', { release: '1', ...OPERATOR }, 'fix: remove release'],
+  ['a processor without state', { release: '1', state: undefined }, 'fix: remove release\n  or:  add state'],
+  ['a name of the last state', { restoreFrom: Savepoint.named('r8') }, 'fix: remove restoreFrom'],
+  ['a rollback without state', { ...rollback, state: undefined }, 'fix: add release, with a number above 1.10.0'],
   ['a rollback with the operator', { ...rollback, ...OPERATOR }, '{ redeploy: true }'],
-  ['a rollback under the number of the faulty release', { ...rollback, release: '1.10.0' }, 'Raise release above'],
-  ['a rollback to a later release', { ...rollback, release: '1.9.3' }, 'Raise release above 1.10.0'],
-  ['a rollback in upgrade', { release: '2', upgrade: rollback.restoreFrom }, 'Move it to restoreFrom'],
+  ['a rollback under the number of the faulty release', { ...rollback, release: '1.10.0' }, 'fix: raise release above'],
+  ['a rollback to a later release', { ...rollback, release: '1.9.3' }, 'fix: raise release above 1.10.0'],
+  ['a rollback in upgrade', { release: '2', upgrade: rollback.restoreFrom }, 'fix: move it to restoreFrom'],
 ])('%s is refused', (_, props, says) => {
   expect(complaint(() => declare(props))).toContain(says);
 });

@@ -157,7 +157,7 @@ describe('delivery to a store', () => {
     };
     declare({ ...stateless, reads: [lake] });
     expect(warned).not.toHaveBeenCalled();
-    expect(() => declare({ ...stateless, writes: [lake] })).toThrow(/records never appear in .*Sink.atLeastOnce/);
+    expect(() => declare({ ...stateless, writes: [lake] })).toThrow(/records never appear in (.|\n )*Sink.atLeastOnce/);
     declare({ ...stateless, writes: [Sink.atLeastOnce(lake)] });
     expect(warned.mock.calls.join()).toContain("shop/fraud: writes: if the program uses Flink's file sink");
   });

@@ -22,14 +22,14 @@ test.each<[string, Totals, string]>([
     { props: { state: ObjectStore.s3({ bucket: 'shop' }) } },
     'shop/totals: state: Kafka Streams keeps its state in topics',
   ],
-  ['checkpoints', { props: { checkpointEvery: Duration.minutes(1) } }, "write config: { 'commit.interval.ms'"],
+  ['checkpoints', { props: { checkpointEvery: Duration.minutes(1) } }, "or:  config: { 'commit.interval.ms'"],
   ['a release', { props: { release: '2' } }, 'release: Kafka Streams rolls out each change without a number'],
   ['a savepoint', { props: { upgrade: Savepoint.to('r2') } }, 'upgrade: Kafka Streams has no savepoints'],
-  ['a new run', { props: { restoreFrom: Savepoint.named('r2') } }, 'Remove restoreFrom'],
+  ['a new run', { props: { restoreFrom: Savepoint.named('r2') } }, 'fix: remove restoreFrom'],
   [
     'an operator',
     { props: { operator: FlinkOperator.existing({ version: '1.15.0', watches: ['shop'] }) } },
-    'Remove operator',
+    'fix: remove operator',
   ],
   [
     'the port of the exporter',
@@ -40,12 +40,12 @@ test.each<[string, Totals, string]>([
   [
     'an external source without an address',
     { props: EXTERNAL },
-    "or for an external cluster config: { 'bootstrap.servers'",
+    "or:  for an external cluster config: { 'bootstrap.servers'",
   ],
   [
     'an empty address',
     { props: EXTERNAL, options: { config: { 'bootstrap.servers': '' } } },
-    "or for an external cluster config: { 'bootstrap.servers'",
+    "or:  for an external cluster config: { 'bootstrap.servers'",
   ],
   [
     'two clusters',
@@ -63,11 +63,11 @@ test.each<[string, Totals, string]>([
     'uses transactions only for exactly-once delivery',
   ],
   ['an application id with a space', { options: { applicationId: 'my app' } }, "applicationId: got 'my app'"],
-  ['no threads', { options: { threadsPerPod: 0 } }, 'Write threadsPerPod: 1'],
+  ['no threads', { options: { threadsPerPod: 0 } }, 'fix: threadsPerPod: 1'],
   [
     'as many standby replicas as pods',
     { options: { standbyReplicas: 3 } },
-    'Write standbyReplicas: 2, or parallelism: 4',
+    'fix: standbyReplicas: 2\n  or:  parallelism: 4',
   ],
   [
     'a volume without stores',
@@ -81,7 +81,7 @@ test.each<[string, Totals, string]>([
     'resources.memory: got a heap of 64 MiB',
   ],
   ['a heap in the options of Java', { options: { jvmOptions: ['-Xmx1g'] } }, 'write the size in heap'],
-  ['the user root', { options: { user: 0 } }, 'Write user: 1000'],
+  ['the user root', { options: { user: 0 } }, 'fix: user: 1000'],
   ['an empty command', { options: { command: [] } }, 'command: got []'],
   ['a port out of range', { options: { http: { port: 70000 } } }, 'http.port: got 70000'],
   ['a relative path', { options: { http: { port: 80, readinessPath: 'ready' } } }, 'a path that begins with a slash'],
@@ -93,12 +93,12 @@ test.each<[string, Totals, string]>([
   [
     'a session that the brokers refuse',
     { cluster: { config: { 'group.max.session.timeout.ms': '60000' } } },
-    'Write sessionTimeout: Duration.seconds(60)',
+    'fix: sessionTimeout: Duration.seconds(60)',
   ],
   [
     'a session of a second',
     { options: { sessionTimeout: Duration.seconds(1) } },
-    'Write sessionTimeout: Duration.seconds(6)',
+    'fix: sessionTimeout: Duration.seconds(6)',
   ],
   [
     'commits after the transaction timeout',
@@ -123,14 +123,14 @@ test.each<[string, Totals, string]>([
   [
     'one address for all pods',
     { options: { config: { 'application.server': 'localhost:80' } } },
-    'Write http: { port: ... } instead',
+    'fix: http: { port: ... } instead',
   ],
   ['an interval with a unit', { options: { config: { 'commit.interval.ms': '1s' } } }, 'a number of milliseconds'],
-  ['a derived setting', { options: { config: { 'application.id': 'x' } } }, 'Write applicationId instead'],
+  ['a derived setting', { options: { config: { 'application.id': 'x' } } }, 'fix: write applicationId instead'],
   [
     'a derived setting with a prefix',
     { options: { config: { 'main.consumer.session.timeout.ms': '1' } } },
-    'Write sessionTimeout instead',
+    'fix: write sessionTimeout instead',
   ],
   ['weaker acknowledgements', { options: { config: { 'producer.acks': '1' } } }, 'the library derives this setting'],
   [
@@ -158,7 +158,7 @@ test.each<[string, Totals, string]>([
   [
     'one pod that must survive a node',
     { options: { threadsPerPod: 3 } },
-    'rite parallelism: 6, or write threadsPerPod: 2',
+    'fix: parallelism: 6\n  or:  threadsPerPod: 2',
   ],
   ['no pause in maintenance', { props: { guarantees: { servesDuringMaintenance: true } } }, 'availability/pause'],
   [

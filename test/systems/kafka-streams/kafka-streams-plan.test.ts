@@ -259,7 +259,7 @@ describe('warnings', () => {
   test('stores that outgrow a pod after a failure, unless the memory is raised as suggested or the program limits RocksDB', () => {
     const options = { stateStores: 4 };
     expect(warned({ options })).toEqual([
-      expect.stringMatching(/may hold 24 instances of RocksDB.*Size.mebibytes\(2048\).*Size.mebibytes\(4592\)/),
+      expect.stringMatching(/may hold 24 instances of RocksDB(.|\n )*Size.mebibytes\(2048\).*Size.mebibytes\(4592\)/),
     ]);
     expect(
       warned({

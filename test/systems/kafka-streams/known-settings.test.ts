@@ -27,21 +27,21 @@ test.each([
   ['segment.bytes', 'topic.segment.bytes'],
 ])('%s gets a warning with the name %s', (key, meant) => {
   expect(warningsOf(key)).toEqual([
-    `warning: shop/totals: config['${key}']: Kafka Streams ignores it, but has a setting '${meant}'. Write '${meant}', unless the program itself reads this name`,
+    `warning: shop/totals: config['${key}']: Kafka Streams ignores it, but has a setting '${meant}'\n  fix: write '${meant}', unless the program itself reads this name`,
   ]);
 });
 
 test('a misspelled setting that the library derives gets a warning with its option', () => {
-  expect(warningsOf('num.stream.thread')).toEqual([expect.stringContaining('Write threadsPerPod instead')]);
+  expect(warningsOf('num.stream.thread')).toEqual([expect.stringContaining('fix: write threadsPerPod instead')]);
 });
 
 test.each([
-  ['topic.retention.mss', "Write 'topic.retention.ms'"],
+  ['topic.retention.mss', "fix: write 'topic.retention.ms'"],
   ['topic.input', "a name that does not begin with 'topic.'"],
 ])('%s is refused, because brokers refuse such a topic', (key, change) => {
   expectAcceptableError(
     (acceptedRisks) => declare({ options: { config: { [key]: '1' } }, props: { acceptedRisks } }),
-    new RegExp(`can't create its internal topics.*${change}`),
+    new RegExp(`can't create its internal topics(.|\n )*${change}`),
   );
 });
 

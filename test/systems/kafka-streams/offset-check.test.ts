@@ -50,7 +50,7 @@ test.each(['${env:JAAS}', 'org.apache.kafka.common.security.oauthbearer.OAuthBea
 
 test("a login with a class that Kafka's image lacks needs another image, or the accepted risk", () => {
   expect(() => synth(external(IAM))).toThrow(
-    /lacks the class in sasl.jaas.config.*kafkaImage.*limitedTo\("offset check"\)/,
+    /lacks the class in sasl.jaas.config(.|\n )*kafkaImage(.|\n )*limitedTo\("offset check"\)/,
   );
   const kafkaImage = 'registry.example.com/kafka-iam:1';
   expect(findCheck(external(IAM, { options: { kafkaImage } })).image).toBe(kafkaImage);

@@ -207,7 +207,7 @@ describe('an external client', () => {
     expect(warnings).toHaveLength(warned ? 1 : 0);
     if (warned) {
       expect(warnings[0]).toContain(
-        'Give the user KafkaAuthentication.certificate(), or write authentication: KafkaAuthentication.scram() in externalAccess, or call admit()',
+        'fix: give the user KafkaAuthentication.certificate()\n  or:  authentication: KafkaAuthentication.scram() in externalAccess\n  or:  call admit()',
       );
     }
   });
@@ -246,7 +246,7 @@ describe('invalid options', () => {
     [
       "a broker host with Strimzi's placeholder",
       () => balanced({ brokerHost: 'broker-{nodeId}.example.com' }),
-      "Write brokerHost: 'broker-{ordinal}.kafka.example.com'",
+      "fix: brokerHost: 'broker-{ordinal}.kafka.example.com'",
     ],
     [
       'a broker host with {ordinal} twice',
@@ -322,7 +322,7 @@ describe('invalid options', () => {
     [
       'a first node port that leaves too few ports for all brokers',
       () => declare(onNodes({ firstNodePort: 32765 })),
-      'shop/events: externalAccess.firstNodePort: with 32765, the last of 3 brokers would get the port 32768, but node ports end at 32767. Write firstNodePort: 32764 or less',
+      'shop/events: externalAccess.firstNodePort: with 32765, the last of 3 brokers would get the port 32768, but node ports end at 32767\n  fix: firstNodePort: 32764 or less',
     ],
     [
       'external access to a plaintext cluster',

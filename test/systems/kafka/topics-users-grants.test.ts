@@ -210,7 +210,7 @@ ssl.truststore.type=PEM
       containers: [{ image: 'x' }],
     });
     const user = cluster.addUser('finance');
-    expect(() => cluster.connect(report, user)).toThrow('Write secretSync: SecretSync.externalSecrets()');
+    expect(() => cluster.connect(report, user)).toThrow('fix: secretSync: SecretSync.externalSecrets()');
     cluster.admit(report, user);
     expect(objects().find((o) => o.metadata.name === 'events-admitted-1').spec.ingress[0]).toMatchObject({
       from: [{ namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'finance' } } }],

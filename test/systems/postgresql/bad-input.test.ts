@@ -30,21 +30,21 @@ test.each<[string, any, ...string[]]>([
     'maintenance with one instance',
     { guarantees: { survives: Failure.NONE, servesDuringMaintenance: true } },
     'availability/single-point',
-    'set servesDuringMaintenance: false',
+    'or:  guarantees: { servesDuringMaintenance: false }',
     OPERATOR,
   ],
   [
     'one instance that survives a node, with the operator',
     { ...OPERATED, replicas: 1 },
     'availability/single-point',
-    'Write replicas: 3,',
+    'fix: replicas: 3\n',
   ],
-  ['two synchronous instances', { ...OPERATED, replicas: 2 }, 'stops all writes', 'Write replicas: 3'],
+  ['two synchronous instances', { ...OPERATED, replicas: 2 }, 'stops all writes', 'fix: replicas: 3'],
   [
     'four instances in three zones',
     { ...OPERATED, replicas: 4, guarantees: { survives: Failure.ZONE } },
     'replication/copies',
-    'Write replicas: 5,',
+    'fix: replicas: 5\n',
   ],
   [
     'the operator of Kafka',
@@ -76,9 +76,9 @@ test.each<[string, any, ...string[]]>([
   ['pgvector for another major version', { image: 'pgvector/pgvector:0.8.0-pg16' }, 'contains PostgreSQL 16'],
   ['an image of Alpine', { image: 'postgres:17-alpine' }, 'other users and programs'],
   ['an image of Bitnami', { image: 'bitnamilegacy/postgresql:17.6.0' }, 'other users and programs'],
-  ['a setting that the scripts depend on', { config: { port: '5433' } }, "config['port']", 'Remove it'],
+  ['a setting that the scripts depend on', { config: { port: '5433' } }, "config['port']", 'fix: remove it'],
   ['a unit of Kubernetes in a setting', { config: { work_mem: '16Mi' } }, "work_mem: '16MB'"],
-  ['a misspelled setting', { config: { max_conections: '200' } }, "Did you mean 'max_connections'"],
+  ['a misspelled setting', { config: { max_conections: '200' } }, "fix: did you mean 'max_connections'"],
   ['a word for a number', { config: { max_connections: 'many' } }, 'expected a number'],
   ['an unknown unit of time', { config: { statement_timeout: '30sec' } }, 'us, ms, s, min, h and d'],
   ['a word for a flag', { config: { jit: 'disabled' } }, 'on or off'],
@@ -117,22 +117,22 @@ test.each<[string, any, ...string[]]>([
     { ...OPERATED, config: { synchronous_commit: 'local' } },
     'guarantees/contradiction',
   ],
-  ['a pooler without an operator', { pooler: {} }, 'Remove pooler', OPERATOR],
+  ['a pooler without an operator', { pooler: {} }, 'fix: remove pooler', OPERATOR],
   ['the exporter for Java', { ...OPERATED, metrics: Metrics.jmxExporter() }, 'Metrics.ofSystem()'],
   ['one pooler that must survive a node', { ...OPERATED, pooler: { replicas: 1 } }, 'availability/single-point'],
-  ['exporterImage with an operator', { ...OPERATED, exporterImage: 'exporter:1' }, 'Remove exporterImage'],
-  ['initializeAgain with an operator', { ...OPERATED, initializeAgain: 'lost' }, 'Remove initializeAgain'],
+  ['exporterImage with an operator', { ...OPERATED, exporterImage: 'exporter:1' }, 'fix: remove exporterImage'],
+  ['initializeAgain with an operator', { ...OPERATED, initializeAgain: 'lost' }, 'fix: remove initializeAgain'],
   [
     'a recovery point without backups',
     { guarantees: { ...NONE, recoveryPoint: Duration.days(1) } },
     'recovery/provided',
-    'Write backup: { store:',
+    'fix: backup: { store:',
   ],
   [
     'a recovery time without backups',
     { ...OPERATED, guarantees: { recoveryTime: Duration.hours(1) } },
     'recovery/provided',
-    'Write backup: { store:',
+    'fix: backup: { store:',
   ],
   [
     'a recovery point that dumps can not provide',
@@ -143,13 +143,13 @@ test.each<[string, any, ...string[]]>([
   [
     'a recovery point below the schedule',
     { backup: { store: STORE, schedule: '0 3 * * 0' }, guarantees: { ...NONE, recoveryPoint: Duration.days(2) } },
-    'Remove backup.schedule',
+    'fix: remove backup.schedule',
   ],
   [
     'a recovery time below the restore',
     { backup: { store: STORE }, guarantees: { ...NONE, recoveryTime: Duration.minutes(10) } },
     'takes 1324 s',
-    'backup.speed',
+    'backup: { speed',
   ],
   ['a schedule with seconds', { backup: { store: STORE, schedule: '0 0 3 * * *' } }, 'five fields'],
   ['backups that are kept for hours', { backup: { store: STORE, keep: Duration.hours(6) } }, 'Duration.days(1)'],
@@ -188,7 +188,7 @@ test.each([
   const { db } = declare();
   const error = errorOf(() => db.addDatabase(name));
   expect(error).toContain(why);
-  expect(error).toContain(`Write addDatabase('${suggested}')`);
+  expect(error).toContain(`fix: addDatabase('${suggested}')`);
   expect(db.addDatabase(suggested).databaseName).toBe(suggested);
 });
 
@@ -283,7 +283,7 @@ test.each<[string, any, RegExp[]]>([
   [
     'an unknown setting in another image',
     { image: 'example.com/pg:17', config: { max_conections: '200' } },
-    [/Did you mean 'max_connections'/],
+    [/fix: did you mean 'max_connections'/],
   ],
   [
     'sizes that can exhaust memory and volume',
@@ -301,7 +301,7 @@ test.each<[string, any, RegExp[]]>([
 
 test.each([
   ['postgis/postgis:17-3.5', /bullseye.*corrupts indexes/],
-  ['pgvector/pgvector:0.8.0-pg17', /corrupt HNSW indexes.*0\.8\.7-pg17-trixie/],
+  ['pgvector/pgvector:0.8.0-pg17', /corrupt HNSW indexes(.|\n )*0\.8\.7-pg17-trixie/],
 ])('the image %s corrupts indexes, and needs an accepted risk', (image, problem) => {
   expectAcceptableError((acceptedRisks) => declare({ image, acceptedRisks }).objects(), problem);
 });
@@ -310,7 +310,7 @@ test('citext outside of the search path needs an accepted risk', () => {
   const options = { extensions: ['citext'], extensionSchemas: { citext: 'ext' } };
   expectAcceptableError(
     (acceptedRisks) => declare({ acceptedRisks }).db.addDatabase('orders', options),
-    /compares like text.*Write config: { search_path: 'public, ext' }/,
+    /compares like text.*\n {2}fix: config: { search_path: 'public, ext' }/,
   );
   expect(() =>
     declare().db.addDatabase('orders', { ...options, config: { search_path: 'public, ext' } }),

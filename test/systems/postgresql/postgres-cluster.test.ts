@@ -140,7 +140,7 @@ test.each([
 
 test("the server's existing Secret alone is refused, because its certificate must not be the superuser's", () => {
   const { app } = declare({ certificates: Certificates.secrets({ server: 'own' }) });
-  expect(() => app.synthYaml()).toThrow("Add { 'postgres': 'db-postgres-tls' } to Certificates.secrets()");
+  expect(() => app.synthYaml()).toThrow("fix: add { 'postgres': 'db-postgres-tls' } to Certificates.secrets()");
 });
 
 test('with the operator, a test runner may create databases from the database postgres', () => {
@@ -191,7 +191,7 @@ test('a workload of two clusters needs a prefix, and keeps the variables that it
     'invoices',
   );
   expect(() => invoices.grantRead(shop)).toThrow(
-    "a grant of c/db has already set the variable PGPORT. Write { variablePrefix: 'BILLING_' }",
+    "a grant of c/db has already set the variable PGPORT\n  fix: { variablePrefix: 'BILLING_' }",
   );
   invoices.grantRead(shop, { variablePrefix: 'BILLING_' });
   expect(variables(containerOf(find('Deployment')))).toMatchObject({

@@ -60,7 +60,7 @@ test.each([
   ['information_schema', 'information'],
 ])('the schema %s is refused, and the proposed name %s works', (name, proposed) => {
   const orders = declare().db.addDatabase('orders');
-  expect(() => orders.addSchema(name as string)).toThrow(new RegExp(`^c/db: .*Write addSchema\\('${proposed}'\\)$`));
+  expect(() => orders.addSchema(name as string)).toThrow(new RegExp(`^c/db: .*\n  fix: addSchema\\('${proposed}'\\)$`));
   expect(orders.addSchema(proposed).schemaName).toBe(proposed);
 });
 
@@ -85,8 +85,8 @@ test('a schema refuses the user of another cluster', () => {
 });
 
 test.each([
-  [{ extensionSchemas: { pg_trgm: 'ext' } }, "Add 'pg_trgm' to extensions"],
-  [{ extensions: ['pg_trgm'], extensionSchemas: { pg_trgm: 'x; DROP' } }, "Write 'pg_trgm': 'extensions'"],
+  [{ extensionSchemas: { pg_trgm: 'ext' } }, "fix: add 'pg_trgm' to extensions"],
+  [{ extensions: ['pg_trgm'], extensionSchemas: { pg_trgm: 'x; DROP' } }, "fix: write 'pg_trgm': 'extensions'"],
 ])('the options %j are refused with a fix that works', (options, fix) => {
   const { db } = declare();
   expect(() => db.addDatabase('orders', options as never)).toThrow(fix);

@@ -58,10 +58,14 @@ test.each<[string, () => unknown, string]>([
     'is in the namespace other',
   ],
   ['a job with a schedule', () => second({}, { schedule: '0 3 * * *' }), 'has a schedule, so it never ends'],
-  ['a job on the operator', () => second({}, { operator: OPERATOR }), 'Remove the controller or operator of that job'],
+  [
+    'a job on the operator',
+    () => second({}, { operator: OPERATOR }),
+    'fix: remove the controller or operator of that job',
+  ],
   ['a job and on a schedule', () => second({ schedule: '0 3 * * *' }), 'either after another one or on a schedule'],
-  ['a job while suspended', () => second({ suspended: true }), 'Remove suspended'],
-  ['a job, on the operator', () => second({ operator: OPERATOR }), 'Remove operator, or remove after'],
+  ['a job while suspended', () => second({ suspended: true }), 'fix: remove suspended'],
+  ['a job, on the operator', () => second({ operator: OPERATOR }), 'fix: remove operator\n  or:  remove after'],
   [
     'a job, by an application that ignores it',
     () => second({ application: { system: 'spark', _planBatch: () => report()._plan } }),

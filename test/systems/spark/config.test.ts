@@ -7,7 +7,7 @@ const withCredential = (value: string) =>
 
 test('a literal credential of a catalog is refused, and not repeated', () => {
   const error = errorOf(() => withCredential('client:hunter2'));
-  expect(error).toMatch(/lake.credential.*in the manifests.*pods.secretVariables/);
+  expect(error).toMatch(/lake.credential.*in the manifests(.|\n )*pods.secretVariables/);
   expect(error).not.toContain('hunter2');
 });
 

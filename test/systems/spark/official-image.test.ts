@@ -8,7 +8,7 @@ const application = python({ image: 'apache/spark:4.3.0-python3' });
 test('the official image with a bucket is refused, unless the risk is accepted', () => {
   expectAcceptableError(
     (acceptedRisks) => driverOf(report({ application, reads, acceptedRisks })),
-    /lacks hadoop-aws.*`ADD --chmod=644 https:\/\/repo1.maven.org\/maven2\/org\/apache\/hadoop\/hadoop-aws\/3.5.0\/\S+ .* \/opt\/spark\/jars\/`/,
+    /lacks hadoop-aws(.|\n )*`ADD --chmod=644 https:\/\/repo1.maven.org\/maven2\/org\/apache\/hadoop\/hadoop-aws\/3.5.0\/\S+ .* \/opt\/spark\/jars\/`/,
   );
 });
 

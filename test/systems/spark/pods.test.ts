@@ -131,7 +131,7 @@ test.each<[string, SparkApplication, string[]]>([
 test('an executor that is larger than all declared nodes is an error', () => {
   const chart = shop(Platform.eks({ ...EKS, nodeSizes: [{ cores: 7.5, memory: Size.gibibytes(28) }] }));
   expect(() => manifestsOf(report({ application: python({ executorResources: gibibytes(32) }) }, chart))).toThrow(
-    'placement/node-size: each executor pod requests 1 core and 32 GiB, so it stays pending: the nodes have 7.5 cores and 28 GiB',
+    'each executor pod requests 1 core and 32 GiB, so it stays pending: the nodes have 7.5 cores and 28 GiB [placement/node-size]',
   );
 });
 
@@ -162,13 +162,17 @@ test.each<[string, Partial<SparkPythonOptions>, string]>([
   [
     'dynamic allocation in config',
     { config: { 'spark.dynamicAllocation.enabled': 'true' } },
-    'Write executors and maxExecutors',
+    'fix: write executors and maxExecutors',
   ],
-  ['memory in config', { config: { 'spark.executor.memory': '8g' } }, 'Write driverResources or executorResources'],
+  [
+    'memory in config',
+    { config: { 'spark.executor.memory': '8g' } },
+    'fix: write driverResources or executorResources',
+  ],
   [
     'a setting of the driver pod, which client mode ignores',
     { config: { 'spark.kubernetes.driver.label.team': 'a' } },
-    'Write pods or executorPods',
+    'fix: write pods or executorPods',
   ],
   [
     'a secret in config',
@@ -178,7 +182,7 @@ test.each<[string, Partial<SparkPythonOptions>, string]>([
   [
     'a secret in a variable of the executors',
     { config: { 'spark.executorEnv.AWS_SECRET_ACCESS_KEY': 'hunter2' } },
-    'Write pods.environment, pods.secretVariables',
+    'fix: write pods.environment, pods.secretVariables',
   ],
   [
     'a token in config',
@@ -188,7 +192,7 @@ test.each<[string, Partial<SparkPythonOptions>, string]>([
   [
     'packages that are downloaded',
     { config: { 'spark.jars.packages': 'org.apache.hadoop:hadoop-aws:3.5.0' } },
-    'Add the jars to /opt/spark/jars',
+    'fix: add the jars to /opt/spark/jars',
   ],
   [
     'a heap in the options of the JVM',
@@ -212,7 +216,7 @@ test.each<[string, Partial<SparkPythonOptions>, string]>([
     { localDisk: { size: Size.gibibytes(9) }, executorResources: { ephemeralStorage: { limit: Size.gibibytes(9) } } },
     'it has no effect with localDisk',
   ],
-  ['a program that is downloaded', { file: 's3a://bucket/report.py' }, 'Copy it into the image'],
+  ['a program that is downloaded', { file: 's3a://bucket/report.py' }, 'fix: copy it into the image'],
   ['a program that the volume /tmp hides', { file: 'local:///tmp/report.py' }, 'outside of /tmp'],
   [
     'a variable of the start script',

@@ -49,7 +49,7 @@ describe('the dynamic overwrite mode', () => {
   const dynamic = (config: object) => () => report({ writes, ...withConfig({ ...DYNAMIC, ...config }) });
 
   test('is refused with the committers for S3', () => {
-    expect(dynamic({})).toThrow(/the magic committer for S3 fails.*overwrite only the folder of the partition/);
+    expect(dynamic({})).toThrow(/the magic committer for S3 fails(.|\n )*overwrite only the folder of the partition/);
     expect(dynamic({ [NAME]: 'partitioned' })).toThrow('the partitioned committer');
     expect(() => sessions({ state: lake, writes, ...withConfig(DYNAMIC) })).toThrow('the magic committer');
   });

@@ -116,7 +116,7 @@ test('stores that need different access are refused', () => {
   expect(() => report({ reads, writes: [ObjectStore.s3({ bucket: 'lake', roleArn: `${ROLE}2` })] })).toThrow(
     `identity of the stores: got '${ROLE}' and '${ROLE}2'`,
   );
-  expect(() => report({ reads, writes: [minio] })).toThrow('Use keys for all S3 stores, or for none');
+  expect(() => report({ reads, writes: [minio] })).toThrow('fix: use keys for all S3 stores\n  or:  for none');
   expect(() => report({ writes: [1, 2].map((size) => SharedVolume.create(Size.gibibytes(size))) })).toThrow(
     'two new volumes would both be the PVC report-data',
   );

@@ -65,7 +65,7 @@ describe('exactly-once delivery to a topic', () => {
 
   test('is refused with transactions, and the error names the systems that have them', () => {
     expect(() => between((topic) => topic)).toThrow(
-      /Spark can't write to events\/counts in transactions.*Flink and Kafka Streams/,
+      /Spark can't write to events\/counts in transactions(.|\n )*Flink and Kafka Streams/,
     );
   });
 
@@ -81,7 +81,7 @@ test.each([
   'surviving %s needs an accepted risk, because the driver waits for its node to be deleted',
   (_, platform, survives) => {
     expect(() => manifestsOf(sessions({ guarantees: { survives } }, shop(platform)))).toThrow(
-      'availability/single-point: there is only 1 driver pod',
+      'there is only 1 driver pod, so no other can take over while it is down [availability/single-point]',
     );
     const acceptedRisks = [Risk.accept(Rule.AVAILABILITY_SINGLE_POINT, 'lost nodes are deleted')];
     expect(sessions({ guarantees: { survives }, acceptedRisks }, shop(platform)).node.validate()).toEqual([]);

@@ -31,7 +31,7 @@ test('the web UI that Prometheus reaches can not end jobs', () => {
 });
 
 test('a maxLag that the interval of micro-batches would exceed is refused', () => {
-  expect(() => sessions({ metrics, maxLag: Duration.minutes(2) })).toThrow('Write maxLag: Duration.seconds(300)');
+  expect(() => sessions({ metrics, maxLag: Duration.minutes(2) })).toThrow('fix: maxLag: Duration.seconds(300)');
 });
 
 test('only the driver on the operator has the annotations for scraping', () => {
@@ -93,7 +93,7 @@ test.each<[string, Partial<BatchJobProps>, string, string]>([
 });
 
 test.each<[string, Partial<BatchJobProps>, string]>([
-  ['the JMX exporter', { metrics: Metrics.jmxExporter() }, 'Write metrics: Metrics.ofSystem()'],
+  ['the JMX exporter', { metrics: Metrics.jmxExporter() }, 'fix: metrics: Metrics.ofSystem()'],
   [
     'another prefix of the metrics',
     { metrics, application: python({ config: { 'spark.metrics.namespace': 'shop' } }) },

@@ -27,7 +27,7 @@ test('the training-operator is refused, and the error names the controllers that
 
 test('torchrun is refused, and the hint keeps the trainer', () => {
   expect(() => declare({ command: ['torchrun', '--tee', '3', '-m', 'lm.train', '--fast'] })).toThrow(
-    "JAX needs none. Write command: ['python', '-m', 'lm.train', '--fast']",
+    "JAX needs none\n  fix: command: ['python', '-m', 'lm.train', '--fast']",
   );
 });
 

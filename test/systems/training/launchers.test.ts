@@ -21,19 +21,19 @@ test.each<[string, PyTorchDistributedOptions, string]>([
   [
     'trl sft --config sft.yaml',
     TWO_EACH,
-    'command: trl sft can start accelerate launch, which gets the same --machine_rank on all 2 nodes, so they may not train together. Replace "trl sft" with "torchrun -m trl.scripts.sft"\n',
+    'command: trl sft can start accelerate launch, which gets the same --machine_rank on all 2 nodes, so they may not train together\n  fix: replace "trl sft" with "torchrun -m trl.scripts.sft"\n',
   ],
   ['/opt/bin/trl dpo', ELASTIC, 'with "torchrun -m trl.scripts.dpo"'],
-  ['trl sft', ONE_EACH, 'fails with EADDRINUSE. Replace "trl sft" with "torchrun -m trl.scripts.sft"\n'],
+  ['trl sft', ONE_EACH, 'fails with EADDRINUSE\n  fix: replace "trl sft" with "torchrun -m trl.scripts.sft"\n'],
   ['trl sft', { nodes: 1 }, 'fails with EADDRINUSE'],
-  ['trl sft --accelerate_config zero3', TWO_EACH, 'and remove the options of Accelerate, or pass $PET_NODE_RANK'],
-  ['uv run axolotl train lora.yml', TWO_EACH, 'Replace "axolotl train" with "torchrun -m axolotl.cli.train"'],
+  ['trl sft --accelerate_config zero3', TWO_EACH, 'and remove the options of Accelerate\n  or:  pass $PET_NODE_RANK'],
+  ['uv run axolotl train lora.yml', TWO_EACH, 'fix: replace "axolotl train" with "torchrun -m axolotl.cli.train"'],
   ['axolotl train lora.yml -- --num_machines=2', ONE_EACH, 'the same --machine_rank'],
   ['accelerate launch --config_file two.yaml train.py', ONE_EACH, 'the same --machine_rank'],
   ['accelerate launch train.py', ELASTIC, 'the same --machine_rank'],
-  ['autotrain --config llm.yml', TWO_EACH, 'Write nodes: 1'],
+  ['autotrain --config llm.yml', TWO_EACH, 'fix: nodes: 1'],
   ['oumi distributed accelerate launch -m oumi train', ONE_EACH, 'the same --machine_rank'],
-  ['oumi distributed torchrun -m oumi train', ONE_EACH, 'Replace "oumi distributed torchrun" with "torchrun"'],
+  ['oumi distributed torchrun -m oumi train', ONE_EACH, 'fix: replace "oumi distributed torchrun" with "torchrun"'],
   ['llamafactory-cli train sft.yaml', TWO_EACH, 'so each of the 2 nodes trains separately'],
 ])('%s with %j gets a warning', (line, options, warning) => expect(warnings(options, line)).toContain(warning));
 
@@ -48,13 +48,15 @@ test.each<[string, PyTorchDistributedOptions]>([
 ])('%s with %j gets no warning', (line, options) => expect(warnings(options, line)).toBe(''));
 
 test('a wrapper is found in a script, and gets no warning if the script passes the number of the node', () => {
-  expect(warnings(TWO_EACH, '', inShell('axolotl preprocess a.yml && exec axolotl train a.yml'))).toContain('Replace');
+  expect(warnings(TWO_EACH, '', inShell('axolotl preprocess a.yml && exec axolotl train a.yml'))).toContain(
+    'fix: replace',
+  );
   expect(warnings(TWO_EACH, '', inShell('exec trl sft --machine_rank $PET_NODE_RANK'))).toBe('');
 });
 
 test('launchers in args are found, because many entry points run their arguments', () => {
   expect(warnings(TWO_EACH, '', asArgs('trl sft'))).toContain('args: trl sft can start accelerate launch');
-  expect(warnings(TWO_EACH, '', asArgs('python train.py'))).toContain("Write args: ['torchrun', 'train.py']");
+  expect(warnings(TWO_EACH, '', asArgs('python train.py'))).toContain("fix: args: ['torchrun', 'train.py']");
   expect(warnings(TWO_EACH, '', asArgs('accelerate launch --machine_rank=$(PET_NODE_RANK) train.py'))).toBe('');
   expect(warnings(TWO_EACH, '', asArgs('--epochs 3'))).toBe('');
 });
@@ -75,14 +77,14 @@ describe('a command that starts no distributed training', () => {
     [
       'pip install x && cd /app && python3 -u -m lm.train',
       TWO_EACH,
-      'Replace python3 and its own options with torchrun, as in "torchrun -m lm.train ..."',
+      'fix: replace python3 and its own options with torchrun, as in "torchrun -m lm.train ..."',
     ],
     [
       'set -eo pipefail; . /env.sh; LORA_RANK=8 python train.py 2>&1 | tee /tmp/log; echo done',
       TWO_EACH,
       'as in "torchrun train.py ..."',
     ],
-    ['uv run ./train.py', ELASTIC, 'Put torchrun before ./train.py'],
+    ['uv run ./train.py', ELASTIC, 'fix: put torchrun before ./train.py'],
     ['python train.py', { nodes: 1, processesPerNode: 8 }, 'starts a single process on each node, unless'],
   ])('gets a warning in a shell: %s', (text, options, warning) => expect(script(text, options)).toContain(warning));
 
@@ -90,19 +92,19 @@ describe('a command that starts no distributed training', () => {
     [
       'exec torchrun --standalone --nnodes=1 train.py',
       ONE_EACH,
-      "don't train together. Remove --standalone --nnodes=1, or accept",
+      "don't train together\n  fix: remove --standalone --nnodes=1\n  or:  accept",
     ],
-    ['torchrun --standalone train.py --name $HOSTNAME', ELASTIC, 'Remove --standalone, or accept'],
-    ['python -m torch.distributed.run --nnodes 4 train.py', TWO_EACH, 'Remove --nnodes=4, or accept'],
+    ['torchrun --standalone train.py --name $HOSTNAME', ELASTIC, 'fix: remove --standalone\n  or:  accept'],
+    ['python -m torch.distributed.run --nnodes 4 train.py', TWO_EACH, 'fix: remove --nnodes=4\n  or:  accept'],
     [
       'torchrun --node_rank 0 --master_addr=127.0.0.1 train.py',
       TWO_EACH,
-      'Remove --node-rank=0 --master-addr=127.0.0.1, or accept',
+      'fix: remove --node-rank=0 --master-addr=127.0.0.1\n  or:  accept',
     ],
     [
       'torchrun --rdzv_backend c10d --rdzv_endpoint="localhost:0" train.py',
       TWO_EACH,
-      'Remove --rdzv-endpoint=localhost:0, or accept',
+      'fix: remove --rdzv-endpoint=localhost:0\n  or:  accept',
     ],
   ])('is refused in a shell: %s', (text, options, error) => expect(() => script(text, options)).toThrow(error));
 
@@ -125,7 +127,9 @@ describe('a command that starts no distributed training', () => {
     ['args with torchrun', asArgs('torchrun --standalone train.py')],
     ['args for torchrun as the entry point', asArgs('--nproc_per_node=2 --standalone train.py')],
     ['args for a shell as the entry point', { command: undefined, args: ['-c', 'torchrun --standalone train.py'] }],
-  ])('gets a warning with %s', (_, change) => expect(warnings(TWO_EACH, '', change)).toContain('Remove --standalone'));
+  ])('gets a warning with %s', (_, change) =>
+    expect(warnings(TWO_EACH, '', change)).toContain('fix: remove --standalone'),
+  );
 
   test.each<[string, Partial<TrainingJobProps>]>([
     ['args for a shell in command', { command: ['bash', '-c'], args: ['torchrun --standalone train.py'] }],
@@ -133,7 +137,7 @@ describe('a command that starts no distributed training', () => {
   ])('is refused with %s, unless the risk is accepted', (_, change) => {
     expectAcceptableError(
       (risks) => warnings(TWO_EACH, '', { ...change, acceptedRisks: [...gang(2).acceptedRisks!, ...risks] }),
-      /Remove --standalone/,
+      /fix: remove --standalone/,
     );
   });
 });
@@ -142,7 +146,7 @@ test.each([Jax.distributed({ nodes: 2 }), TensorFlow.multiWorker({ workers: 2 })
   'torchrun in the job of another framework is refused, unless it has its own options',
   (framework) => {
     const script = (text: string) => warnings(ONE_EACH, '', { framework, ...inShell(text) });
-    expect(() => script('torchrun train.py')).toThrow('Write framework: PyTorch.distributed({ nodes: 2 })');
+    expect(() => script('torchrun train.py')).toThrow('fix: framework: PyTorch.distributed({ nodes: 2 })');
     expect(script('torchrun --nnodes $NODES --node_rank $JOB_COMPLETION_INDEX train.py')).toBe('');
   },
 );

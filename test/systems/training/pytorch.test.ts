@@ -105,7 +105,7 @@ test("DeepSpeed's launcher is refused on several nodes, because it starts a sepa
   job(PyTorch.distributed({ nodes: 1 }), undefined, '1.34', { command });
   expect(process.stderr.write).not.toHaveBeenCalledWith(expect.stringContaining('separate training'));
   expect(() => job(PyTorch.distributed({ nodes: 2 }), undefined, '1.34', { command })).toThrow(
-    "Write command: ['torchrun', '-m', 'train', '--lr=1']",
+    "fix: command: ['torchrun', '-m', 'train', '--lr=1']",
   );
 });
 
@@ -141,7 +141,7 @@ describe('a launcher in a script on several nodes', () => {
   test.each([
     [
       'cd /app && exec deepspeed --num_gpus 2 train.py --name "a b"',
-      'Replace deepspeed and its own options with torchrun, as in "torchrun train.py ..."',
+      'fix: replace deepspeed and its own options with torchrun, as in "torchrun train.py ..."',
     ],
     ['mpirun -np 4 python train.py', 'the MPI launcher runs on each of the 2 nodes'],
   ])('is refused if it does not get the number of the node: %s', (script, text) => {
@@ -182,7 +182,7 @@ describe('a last checkpoint that takes longer than 30 seconds', () => {
 
   test('is refused on interruptible nodes with an older version, and a warning if the version is not known', () => {
     expect(() => made('2.11.1')).toThrow(
-      'checkpoint/interruptible: the node pods need 40 s for their last checkpoint, but the launcher kills their processes after 30 s',
+      'the node pods need 40 s for their last checkpoint, but the launcher kills their processes after 30 s, so up to 600 s of work are lost each time [checkpoint/interruptible]',
     );
     expect(variables(made()).TORCH_ELASTIC_SHUTDOWN_TIMEOUT).toBe('55');
     expect(process.stderr.write).toHaveBeenCalledWith(
@@ -213,16 +213,17 @@ describe('a last checkpoint that takes longer than 30 seconds', () => {
     [['accelerate', 'launch', 'train.py']],
     [['python', '-m', 'accelerate.commands.launch', 'train.py']],
   ])('with the command %j', (command) => {
-    const LOST =
-      'torchrun of PyTorch before 2.12 kills its processes after 30 s, so a last checkpoint of 40 s is lost.';
+    const LOST = 'torchrun of PyTorch before 2.12 kills its processes after 30 s, so a last checkpoint of 40 s is lost';
 
     test('is refused with an older version', () => {
-      expect(() => made('2.11', command)).toThrow(`${LOST} Use PyTorch 2.12 or later`);
+      expect(() => made('2.11', command)).toThrow(`${LOST}\n  fix: use PyTorch 2.12 or later`);
     });
 
     test('gives a warning if the version is not known', () => {
       made(undefined, command);
-      expect(process.stderr.write).toHaveBeenCalledWith(expect.stringContaining(`${LOST} Write torchVersion: '2.12'`));
+      expect(process.stderr.write).toHaveBeenCalledWith(
+        expect.stringContaining(`${LOST} [training/last-checkpoint-lost]\n  fix: torchVersion: '2.12'`),
+      );
     });
 
     test('is awaited from PyTorch 2.12 on', () => {
@@ -265,7 +266,7 @@ describe('elastic nodes', () => {
   });
 
   test('are done when the first node is done, which needs Kubernetes 1.31', () => {
-    expect(() => job(elastic, undefined, '1.30')).toThrow('got first on Kubernetes 1.30, expected Kubernetes 1.31');
+    expect(() => job(elastic, undefined, '1.30')).toThrow('got first with Kubernetes 1.30, expected Kubernetes 1.31');
   });
 
   test('have their lowest and highest number in the plan', () => {
@@ -293,7 +294,7 @@ test.each<[string, () => unknown, string]>([
   [
     'a lowest number that is larger than the highest',
     () => PyTorch.distributed({ nodes: 2, elastic: { minNodes: 3 } }),
-    'PyTorch.distributed: elastic.minNodes: got 3 of 2 nodes, expected 2 or fewer. Write nodes: 3, or minNodes: 2',
+    'PyTorch.distributed: elastic.minNodes: got 3 of 2 nodes, expected 2 or fewer\n  fix: nodes: 3\n  or:  minNodes: 2',
   ],
   [
     'a lowest number of 0',
@@ -363,17 +364,17 @@ describe('the command', () => {
     [
       'python for eight processes',
       run(single, ['python', '-u', 'train.py', '--epochs', '3'], EIGHT),
-      "training/words: command: ['python', '-u', 'train.py', '--epochs', '3'] starts a single process on each node, but 8 processes per node need torchrun. Write command: ['torchrun', 'train.py', '--epochs', '3'], or remove framework, so that one process has all accelerators",
+      "training/words: command: ['python', '-u', 'train.py', '--epochs', '3'] starts a single process on each node, but 8 processes per node need torchrun\n  fix: command: ['torchrun', 'train.py', '--epochs', '3']\n  or:  remove framework, so that one process has all accelerators",
     ],
     [
       'a module for eight processes',
       run(single, ['python', '-m', 'train'], EIGHT),
-      "Write command: ['torchrun', '-m', 'train']",
+      "fix: command: ['torchrun', '-m', 'train']",
     ],
     [
       'python for elastic nodes',
       run(elastic, ['python', 'train.py']),
-      "starts a single process on each node, but elastic nodes need torchrun. Write command: ['torchrun', 'train.py'], or remove elastic",
+      "starts a single process on each node, but elastic nodes need torchrun\n  fix: command: ['torchrun', 'train.py']\n  or:  remove elastic",
     ],
     [
       'more processes than devices',
@@ -382,17 +383,17 @@ describe('the command', () => {
         ['torchrun', 'train.py'],
         Accelerator.nvidia({ perWorker: 1 }),
       ),
-      'framework: each process needs a device, but processesPerNode is 8 and accelerators.perWorker is 1. Write processesPerNode: 1, or remove it',
+      'framework: each process needs a device, but processesPerNode is 8 and accelerators.perWorker is 1\n  fix: processesPerNode: 1\n  or:  remove it',
     ],
     [
       'another number of nodes',
       run(three, ['torchrun', '--nnodes', '8', 'train.py']),
-      'command: the torchrun argument --nnodes=8 overrides the value that the library sets (3 or 3:3). Remove the argument, or set nodes in PyTorch.distributed()',
+      'command: the torchrun argument --nnodes=8 overrides the value that the library sets (3 or 3:3)\n  fix: remove the argument\n  or:  set nodes in PyTorch.distributed()',
     ],
     [
       'another address of the first node',
       run(three, ['torchrun', '--master_addr=foo', 'train.py']),
-      'the torchrun argument --master-addr=foo overrides a setting of the library. Remove the argument',
+      'the torchrun argument --master-addr=foo overrides a setting of the library\n  fix: remove the argument',
     ],
     [
       'the same rank for all nodes',
@@ -412,7 +413,7 @@ describe('the command', () => {
     [
       'other numbers of elastic nodes',
       run(elastic, ['torchrun', '--nnodes=1:4', 'train.py']),
-      'the torchrun argument --nnodes=1:4 overrides the value that the library sets (2:6). Remove the argument, or set nodes and elastic.minNodes in PyTorch.distributed()',
+      'the torchrun argument --nnodes=1:4 overrides the value that the library sets (2:6)\n  fix: remove the argument\n  or:  set nodes and elastic.minNodes in PyTorch.distributed()',
     ],
     [
       'a rendezvous backend for nodes that are not elastic',
@@ -422,7 +423,7 @@ describe('the command', () => {
     [
       'a fatal exit code that torchrun hides',
       run(three, ['torchrun', 'train.py'], undefined, [3]),
-      "fatalExitCodes: exit code 3 can't identify a fatal error, because torchrun exits with 1 for every error of the trainer. Remove 3 from fatalExitCodes, or start the trainer with python instead of torchrun",
+      "fatalExitCodes: exit code 3 can't identify a fatal error, because torchrun exits with 1 for every error of the trainer\n  fix: remove 3 from fatalExitCodes\n  or:  start the trainer with python instead of torchrun",
     ],
     [
       'the exit code of torchrun as a fatal one',

@@ -69,7 +69,7 @@ describe('parameter servers', () => {
 
   test('need Kubernetes 1.31, because older versions would not stop them', () => {
     expect(() => job(framework, '1.30')).toThrow(
-      'got first on Kubernetes 1.30, expected Kubernetes 1.31 or later, which can stop a Job when index 0 is done',
+      'got first with Kubernetes 1.30, expected Kubernetes 1.31 or later, which can stop a Job when index 0 is done',
     );
   });
 
@@ -78,7 +78,7 @@ describe('parameter servers', () => {
     expect(() => job(framework, '1.34', nvidia)).toThrow(
       'training/mnist: framework: got different resources for the role chief, which has no accelerators, expected the same resources for all roles',
     );
-    expect(() => job(framework, '1.34', nvidia)).toThrow('Write alike: true in TensorFlow.parameterServer({ ... })');
+    expect(() => job(framework, '1.34', nvidia)).toThrow('fix: alike: true in TensorFlow.parameterServer({ ... })');
     const alike = TensorFlow.parameterServer({ workers: 1, parameterServers: 1, alike: true });
     expect(job(alike, '1.34', nvidia).spec.template.spec.containers[0].resources.limits['nvidia.com/gpu']).toBe('1');
   });

@@ -97,15 +97,19 @@ test.each<[string, Props, RegExp]>([
   [
     'a backup of a cache',
     { backup: { store } },
-    /backup: the cluster is a cache.*Write storage: DataStorage.persistent\(Size.gibibytes\(3\)\)/,
+    /backup: the cluster is a cache.*\n {2}fix: storage: DataStorage.persistent\(Size.gibibytes\(3\)\)/,
   ],
   ['a restore into a cache', { restore }, /restore: the cluster is a cache/],
-  ['a word without backups', { storage, initializeAgain: 'lost' }, /initializeAgain: .*Remove initializeAgain/],
+  [
+    'a word without backups',
+    { storage, initializeAgain: 'lost' },
+    /initializeAgain: .*\n {2}fix: remove initializeAgain/,
+  ],
   ['a word with a slash', { ...BACKED_UP, initializeAgain: 'a/b' }, /initializeAgain: .*lower-case/],
   [
     'a recoveryPoint without backups',
     { storage, guarantees: { recoveryPoint: Duration.hours(1) } },
-    /Write backup: \{ store/,
+    /fix: backup: \{ store/,
   ],
   [
     'a schedule that is too rare',

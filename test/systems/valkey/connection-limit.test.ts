@@ -46,12 +46,12 @@ test.each<[string, Props, number]>([
   ['more than half of the memory', { ...memory(256), maxConnections: 5000 }, 2289],
   ['more than the proxies hold', { ...memory(8192), maxConnections: 20_000 }, 9900],
 ])('maxConnections that are %s are refused, with a value that works', (_, props, maxConnections) => {
-  expect(() => sessions(props)).toThrow(`Write maxConnections: ${maxConnections}`);
+  expect(() => sessions(props)).toThrow(`fix: maxConnections: ${maxConnections}`);
   expect(settings({ ...props, maxConnections })).toContain(`maxclients ${maxConnections + 100}`);
 });
 
 test('maxclients is refused, with the maxConnections that gives the same value', () => {
-  expect(() => sessions({ config: { maxclients: '600' } })).toThrow('Remove it, and write maxConnections: 500');
+  expect(() => sessions({ config: { maxclients: '600' } })).toThrow('fix: remove it, and write maxConnections: 500');
   expect(settings({ maxConnections: 500 })).toContain('maxclients 600');
 });
 

@@ -19,7 +19,7 @@ describe.each<[string, (shop: Shop) => IValkeyCluster]>([
   const secret = (value: string) => ({ secret: { name: 'web-env', keys: { value } } });
 
   test.each([{}, secret('{password}')])('is refused with %j', (options) => {
-    expect(grant(options)).toThrow(/would use the database 0. Write url: 'REDIS_URL'/);
+    expect(grant(options)).toThrow(/would use the database 0\n {2}fix: url: 'REDIS_URL'/);
   });
 
   test.each([{ url: 'REDIS_URL' }, secret('{url}'), secret('{database}'), { database: 0 }])(

@@ -87,7 +87,11 @@ describe('a persistent volume', () => {
   ])('of %i MiB for 500 MiB of data gets a warning, and a log that grows by %i percent', (size, percent) => {
     expect(sized(size)).toContain(`auto-aof-rewrite-percentage ${percent}`);
     expect(stderr.mock.calls).toEqual([
-      [expect.stringMatching(/^warning: c\/sessions: storage: .*Size.gibibytes\(2\).*maxMemory: Size.mebibytes/)],
+      [
+        expect.stringMatching(
+          /^warning: c\/sessions: storage: .*\n {2}fix: .*Size.gibibytes\(2\).*\n {2}or: {2}maxMemory: Size.mebibytes/,
+        ),
+      ],
     ]);
   });
 
@@ -180,13 +184,13 @@ test.each<[string, Partial<ValkeyClusterProps>, RegExp]>([
   [
     'an even number of Sentinels',
     { replicas: 4 },
-    /^c\/sessions: replicas: got 4, expected an odd number.*Write replicas: 5$/,
+    /^c\/sessions: replicas: got 4, expected an odd number.*\n {2}fix: replicas: 5$/,
   ],
   ['more pods than the proxy watches', { replicas: 9 }, /at most 7/],
   [
     'a promise to keep acknowledged writes',
     { guarantees: { keepsAcknowledgedWrites: true } },
-    /min-replicas-to-write 1, min-replicas-max-lag 10.*15 s\. Write keepsAcknowledgedWrites: false$/,
+    /min-replicas-to-write 1, min-replicas-max-lag 10.*15 s\n {2}fix: keepsAcknowledgedWrites: false$/,
   ],
   [
     'the same promise for one instance',
@@ -196,7 +200,7 @@ test.each<[string, Partial<ValkeyClusterProps>, RegExp]>([
   [
     'one instance that must survive a node',
     { replicas: 1, guarantees: { survives: Failure.NODE } },
-    /only 1 pod.*Write replicas: 3/,
+    /only 1 pod.*\n {2}fix: replicas: 3/,
   ],
   [
     'two zones',
@@ -208,7 +212,11 @@ test.each<[string, Partial<ValkeyClusterProps>, RegExp]>([
     memory(Size.mebibytes(32)),
     /^c\/sessions: resources.memory: got 32 MiB, expected 64 MiB or more/,
   ],
-  ['maxMemory as large as the limit', { maxMemory: Size.gibibytes(1) }, /expected 8 to 804 MiB.*Size.mebibytes\(804\)/],
+  [
+    'maxMemory as large as the limit',
+    { maxMemory: Size.gibibytes(1) },
+    /expected 8 to 804 MiB(.|\n )*Size.mebibytes\(804\)/,
+  ],
   [
     'a volume that the data fills',
     { ...memory(Size.gibibytes(8)), storage },
@@ -222,21 +230,21 @@ test.each<[string, Partial<ValkeyClusterProps>, RegExp]>([
   [
     'a failover after the replicas have disconnected',
     { failoverAfter: Duration.minutes(2) },
-    /Write failoverAfter: Duration.seconds\(50\)/,
+    /fix: failoverAfter: Duration.seconds\(50\)/,
   ],
-  ['the setting of Sentinel for it', { config: { 'down-after-milliseconds': '9000' } }, /Write failoverAfter: /],
+  ['the setting of Sentinel for it', { config: { 'down-after-milliseconds': '9000' } }, /fix: failoverAfter: /],
   [
     'a password in plain text',
     { config: { requirepass: 'secret' } },
     /^(?!.*secret).*config\['requirepass'\]: the manifests would contain a password/,
   ],
   ['a user in the settings', { config: { user: 'app on >secret' } }, /plain text/],
-  ['a derived setting', { config: { 'maxmemory-policy': 'noeviction' } }, /Write eviction: /],
+  ['a derived setting', { config: { 'maxmemory-policy': 'noeviction' } }, /fix: eviction: /],
   ['a setting on which the guarantees depend', { config: { 'min-replicas-to-write': '0' } }, /guarantees depend on it/],
-  ['a misspelled setting', { config: { 'notify-keyspace-event': 'Ex' } }, /Write 'notify-keyspace-events'/],
+  ['a misspelled setting', { config: { 'notify-keyspace-event': 'Ex' } }, /fix: write 'notify-keyspace-events'/],
   ['a setting of two lines', { config: { hz: '10\nport 6379' } }, /a text of one line/],
   ['an unknown policy', { eviction: 'lru' as never }, /eviction: got 'lru'/],
-  ['an image without bash', { image: 'valkey/valkey:8.1.9-alpine3.24' }, /Write image: 'valkey\/valkey:8.1.9'/],
+  ['an image without bash', { image: 'valkey/valkey:8.1.9-alpine3.24' }, /fix: image: 'valkey\/valkey:8.1.9'/],
   ["Bitnami's image", { image: 'bitnami/redis:7.2' }, /another user and other folders/],
   ['an image of Valkey 7', { image: 'valkey/valkey:7.2' }, /older than version 8/],
   ['Redis 8', { image: 'redis:8.2.1' }, /expected Redis 7.2/],
@@ -245,18 +253,18 @@ test.each<[string, Partial<ValkeyClusterProps>, RegExp]>([
     { image: 'redis:7.2.16', config: { 'log-format': 'logfmt' } },
     /Redis 7.2 does not have/,
   ],
-  ['a misspelled value', { config: { appendfsync: 'everysecond' } }, /Write 'appendfsync': 'everysec'/],
+  ['a misspelled value', { config: { appendfsync: 'everysecond' } }, /fix: write 'appendfsync': 'everysec'/],
   ['a timeout that disconnects idle replicas', { config: { 'repl-timeout': '5' } }, /expected 11 or more/],
-  ['a version as a text', { version: '8' as never }, /Write version: ValkeyVersion.of\('8.1.9'\)/],
+  ['a version as a text', { version: '8' as never }, /fix: version: ValkeyVersion.of\('8.1.9'\)/],
   [
     'an operator',
     { operator: CloudNativePg.existing({ version: '1.30.2' }) },
-    /^c\/sessions: operator: .*Remove operator/,
+    /^c\/sessions: operator: .*\n {2}fix: remove operator/,
   ],
 ])('%s is refused', (_, props, error) => {
   expect(() => sessions(props)).toThrow(error);
 });
 
 test('an older version is refused with the way to run Redis', () => {
-  expect(() => ValkeyVersion.of('7.2.4')).toThrow(/8.1.0 or later.*for Redis 7.2, add image/);
+  expect(() => ValkeyVersion.of('7.2.4')).toThrow(/8.1.0 or later(.|\n )*for Redis 7.2, add image/);
 });

@@ -137,11 +137,11 @@ test.each<[string, Use, RegExp]>([
     (cache, shop) => cache.grantRead(shop, { keys: 'a:*,b:*' }),
     /one grant for each pattern/,
   ],
-  ['the prefix of an ACL file', (cache, shop) => cache.grantRead(shop, { keys: '~a:*' }), /Omit the prefix/],
+  ['the prefix of an ACL file', (cache, shop) => cache.grantRead(shop, { keys: '~a:*' }), /fix: omit the prefix/],
   [
     'a command that administers the server',
     (cache) => cache.addUser('app').allowCommand('config'),
-    /got 'config', expected one of.*Declare the setting in config/,
+    /got 'config', expected one of.*\n {2}fix: declare the setting in config/,
   ],
   ['the user default', (cache) => cache.addUser('default'), /which the cluster uses itself/],
   [

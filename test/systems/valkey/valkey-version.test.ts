@@ -20,7 +20,7 @@ test('version 9 runs its official image, and causes no warning', () => {
 });
 
 test('a misspelled setting is refused for version 9, because the server would not start', () => {
-  expect(() => sessions({ version: V9, config: { maxclient: '500' } })).toThrow(/Write 'maxclients'/);
+  expect(() => sessions({ version: V9, config: { maxclient: '500' } })).toThrow(/fix: write 'maxclients'/);
 });
 
 test.each([V8, V9])(

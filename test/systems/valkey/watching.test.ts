@@ -86,6 +86,6 @@ test('with two ports behind the proxies, the alert for connections fires before 
 
 test('the exporter for Java is refused', () => {
   expect(() => sessions({ metrics: Metrics.jmxExporter() })).toThrow(
-    'metrics: Valkey does not run on Java. Write metrics: Metrics.ofSystem()',
+    'metrics: Valkey does not run on Java\n  fix: metrics: Metrics.ofSystem()',
   );
 });

@@ -153,7 +153,7 @@ test.each<[string, Partial<BatchJobProps>, string]>([
   [
     'a queue without an operator',
     { queue: Kueue.existing({ version: '0.19.2' }).queue('reports') },
-    'Write operator: SparkOperator.existing({ ... }), or remove queue',
+    'fix: operator: SparkOperator.existing({ ... })\n  or:  remove queue',
   ],
   [
     'a transactional sink',

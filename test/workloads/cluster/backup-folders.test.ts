@@ -75,7 +75,7 @@ function report(clusters: Cluster[], { platformEach = false, about = 'same folde
 test('the error names both clusters, the folder and a fix that works', () => {
   expect(report([valkey(), valkey()])).toBe(
     'error: c1/db: backup.store: c0/db writes its backups into the same folder, backups/db, so a restore could return the data of ' +
-      "the other cluster. Give the store of one of them another path, such as path: 'team-1'",
+      "the other cluster\n  fix: give the store of one of them another path, such as path: 'team-1'",
   );
   expect(report([valkey(), valkey(ObjectStore.s3({ bucket: 'backups', path: 'team-1' }))])).toBe('nothing');
 });

@@ -47,17 +47,17 @@ describe('mistakes that the constructor or the called method refuses', () => {
     [
       'a fractional number of brokers',
       () => declare({ replicas: 2.5 }),
-      'shop/events: replicas: got 2.5, expected a whole number of 1 or more. Write replicas: 3',
+      'shop/events: replicas: got 2.5, expected a whole number of 1 or more\n  fix: replicas: 3',
     ],
     [
       'a cluster without brokers',
       () => declare({ replicas: 0 }),
-      'shop/events: replicas: got 0, expected a whole number of 1 or more. Write replicas: 3',
+      'shop/events: replicas: got 0, expected a whole number of 1 or more\n  fix: replicas: 3',
     ],
     [
       'a negative number of brokers',
       () => declare({ replicas: -1 }),
-      'got -1, expected a whole number of 1 or more. Write replicas: 3',
+      'got -1, expected a whole number of 1 or more\n  fix: replicas: 3',
     ],
     [
       'an empty volume',
@@ -191,7 +191,7 @@ describe('mistakes that the constructor or the called method refuses', () => {
         const { chart, cluster } = declare();
         cluster.addTopic('orders', { partitions: 1 }).grantProduce(new Deployment(chart, 'shop'));
       },
-      'Call addContainer() before the grant',
+      'fix: call addContainer() before the grant',
     ],
     [
       'a grant to a workload of another namespace',
@@ -281,7 +281,7 @@ describe('mistakes that the constructor or the called method refuses', () => {
           .addTopic('orders', { partitions: 1 })
           .grantProduce(new Deployment(chart, 'Web_App', { containers: [{ image: 'x' }] }));
       },
-      "grant(shop/Web_App): got a workload whose ID is used as the user name 'web_app', expected lower-case letters, digits and hyphens, at most 63. Write { user: cluster.addUser('web-app') }",
+      "grant(shop/Web_App): got a workload whose ID is used as the user name 'web_app', expected lower-case letters, digits and hyphens, at most 63\n  fix: { user: cluster.addUser('web-app') }",
     ],
     [
       'a memory limit of controllers that is too small',
@@ -362,7 +362,7 @@ describe('configurations that break a guarantee', () => {
   ])('%s is refused at synthesis', (_, change, expected) => {
     const message = complaint(() => Testing.synth(declare(change).chart));
     expect(message).toContain(expected);
-    expect(message).toMatch(/\] \S+: .+\. [A-Z][a-z]+ /);
+    expect(message).toMatch(/^shop\/events: .+\n {2}fix: \S/);
     expect(message).not.toContain('undefined');
   });
 
@@ -396,7 +396,7 @@ describe('configurations that break a guarantee', () => {
       });
     }
     expect(complaint(() => app.synth())).toBe(
-      "Validation failed with the following errors:\n  [b/events] name: got clusterName 'events' in orders, which a/events already has, expected a unique name, because the names of all objects begin with it. Give one of them another clusterName, or its chart another namespace",
+      "b/events: name: got clusterName 'events' in orders, which a/events already has, expected a unique name, because the names of all objects begin with it\n  fix: give one of them another clusterName\n  or:  its chart another namespace",
     );
   });
 });

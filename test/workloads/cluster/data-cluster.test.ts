@@ -252,7 +252,7 @@ describe('guards', () => {
     expect(() => guarded('1.29')).toThrow(
       'shop/events: guard of scale-in of controller and broker: got Kubernetes 1.29, expected 1.30 or later',
     );
-    expect(() => guarded()).toThrow('got Kubernetes 1.27');
+    expect(() => guarded()).toThrow('got no kubernetesVersion');
   });
 
   test("the scale-in guard covers a user's engine, and is refused if no member has data to drain", () => {
@@ -292,7 +292,7 @@ describe('an accepted risk', () => {
     Testing.synth(chart);
     Testing.synth(chart);
     expect(written.mock.calls.flat().join('')).toBe(
-      "warning: shop/events: acceptedRisks: the rule 'storage/durable' is not violated here. Remove it, unless the same program needs it for another configuration [risk/unused]\n",
+      "warning: shop/events: acceptedRisks: the rule 'storage/durable' is not violated here [risk/unused]\n  fix: remove it, unless the same program needs it for another configuration\n",
     );
     written.mockRestore();
   });

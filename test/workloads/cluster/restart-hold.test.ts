@@ -102,18 +102,18 @@ describe.each(Object.entries(NOT_HELD))('a cluster that cannot be held (%s)', (r
 
   test('refuses the prop', () => {
     expect(() => synth(declare, { holdRestarts: true })).toThrow(
-      new RegExp(`^shop/\\w+: holdRestarts: ${reason}.*\\. Remove holdRestarts$`),
+      new RegExp(`^shop/\\w+: holdRestarts: ${reason}.*\\n  fix: remove holdRestarts$`),
     );
   });
 
   test("warns of the platform's default, until it has holdRestarts: false", () => {
-    expect(holdWarnings({})).toEqual([expect.stringContaining('Write holdRestarts: false in the cluster')]);
+    expect(holdWarnings({})).toEqual([expect.stringContaining('fix: holdRestarts: false in the cluster')]);
     expect(holdWarnings({ holdRestarts: false })).toEqual([]);
     expect(synth(declare, {}, true)).toEqual(synth(declare, {}));
   });
 });
 
 test('a text in place of a boolean is refused, because "false" would hold', () => {
-  expect(() => synth(kafka, { holdRestarts: 'false' as any })).toThrow('Write holdRestarts: false');
-  expect(() => chartOn('false' as any)).toThrow('Write holdRestarts: false');
+  expect(() => synth(kafka, { holdRestarts: 'false' as any })).toThrow('fix: holdRestarts: false');
+  expect(() => chartOn('false' as any)).toThrow('fix: holdRestarts: false');
 });

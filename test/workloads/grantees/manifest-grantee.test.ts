@@ -162,14 +162,14 @@ describe.each([
     const chart = shop();
     const rendered = { ...deploymentManifest('wiki-web'), metadata: { name: 'wiki-web', namespace: 'default' } };
     expect(() => valkey(chart).grantFullAccess(include(chart, rendered))).toThrow(
-      "Write namespace: 'shop' in the props of its Helm",
+      "fix: namespace: 'shop' in the props of its Helm",
     );
   });
 
   test('must exist', () => {
     const chart = shop();
     expect(() => valkey(chart).grantFullAccess(declare(chart), { containers: ['migration'] })).toThrow(
-      'shop/cache: grant(shop/wiki): got the containers ["migration"], expected some of web, migrate. Write { containers: [\'web\'] }',
+      'shop/cache: grant(shop/wiki): got the containers ["migration"], expected some of web, migrate\n  fix: { containers: [\'web\'] }',
     );
   });
 
@@ -257,7 +257,7 @@ describe('the workloads of a chart', () => {
     const chart = shop();
     const [cache, wiki] = [valkey(chart), include(chart, helmTest, ...three)];
     expect(() => cache.grantFullAccess(wiki)).toThrow(
-      "shop/wiki has several workloads: Deployment wiki-web, Deployment wiki-worker, Deployment wiki-search. Write { workloads: ['*'] }",
+      "shop/wiki has several workloads: Deployment wiki-web, Deployment wiki-worker, Deployment wiki-search\n  fix: { workloads: ['*'] }",
     );
     expect(() => cache.grantFullAccess(wiki, { workloads: ['web'] })).toThrow(
       'got the workloads ["web"], expected some of those of shop/wiki',

@@ -88,10 +88,10 @@ test('on an existing system they get the Secret and an egress rule', () => {
 });
 
 test.each([
-  [{ url: 'REDIS_URL' }, "Write secret: { name: 'wiki-env', keys: { REDIS_URL: '{url}' } }"],
-  [{ containers: ['web'] }, 'Remove containers'],
-  [{ caBundle: { variable: 'CAS' } }, 'Remove caBundle'],
-  [{ variablePrefix: 'A_' }, 'Remove variablePrefix'],
+  [{ url: 'REDIS_URL' }, "fix: secret: { name: 'wiki-env', keys: { REDIS_URL: '{url}' } }"],
+  [{ containers: ['web'] }, 'fix: remove containers'],
+  [{ caBundle: { variable: 'CAS' } }, 'fix: remove caBundle'],
+  [{ variablePrefix: 'A_' }, 'fix: remove variablePrefix'],
   [{ secret: { ...SECRET, caFile: 'ca.crt' } }, 'an absolute path'],
 ])('the option %j is refused', (options, error) => {
   const chart = shop();
@@ -115,5 +115,7 @@ test('the grant of a bucket has nothing to give them', () => {
 test('a SharedUser has nothing to mount into them', () => {
   const chart = shop();
   const user = new SharedUser(chart, 'db', { system: 'kafka', clusterName: 'a', clusterNamespace: 'b', userName: 'c' });
-  expect(() => user.connect(wiki(chart))).toThrow('Let the selected pods mount the Secret and the ConfigMap c.a.b');
+  expect(() => user.connect(wiki(chart))).toThrow(
+    'fix: let the selected pods mount the Secret and the ConfigMap c.a.b',
+  );
 });

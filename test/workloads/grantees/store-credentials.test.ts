@@ -64,7 +64,7 @@ describe.each([
       });
     expectAcceptableError(
       (risks) => withReader(1, risks),
-      new RegExp(`with the backups of shop/db, and so may also write and delete .* another ${option}`),
+      new RegExp(`with the backups of shop/db, and so may also write and delete .*\n  fix: .* another ${option}`),
     );
     expect(() => withReader(2)).not.toThrow();
   });

@@ -1,9 +1,8 @@
 import { CHART } from './declarations';
+import { problemsOf } from '../../messages';
 
 /** The beginning of errors from static functions, which have no construct: `Platform.aks: zones: got ...`. */
 const FACTORIES = /^[A-Z]\w+\.\w+: /;
-/** The first line of cdk8s before the errors of validations. */
-const SYNTH = 'Validation failed with the following errors:\n';
 
 /**
  * Returns the problems of an error message about a user's mistake. A clear message names the place, the value and the
@@ -14,30 +13,17 @@ export function unclear(error: unknown, id: string): string[] {
   if (Object.getPrototypeOf(error) !== Error.prototype) {
     return [`a ${error.constructor.name}, so the value was not checked: ${error.stack}`];
   }
-  const [message] = error.message.split('\n\nA whole declaration, ');
-  if (!message.startsWith(SYNTH)) {
-    return unclearLine(message, (line) => FACTORIES.test(line) || line.startsWith(`${CHART}/${id}: `));
-  }
-  // [chart/events] what: got ...
-  return message
-    .slice(SYNTH.length)
-    .split('\n')
-    .flatMap((line) =>
-      unclearLine(
-        line,
-        () => line.startsWith(`  [${CHART}/${id}`) || line.startsWith('  [] ') || line.startsWith(`  [${CHART}]`),
-      ),
-    );
-}
-
-function unclearLine(line: string, says: (line: string) => boolean): string[] {
-  const complaints: [boolean, string][] = [
-    [!/[\n\r]/.test(line), 'more than one line'],
-    [says(line), 'does not say where'],
-    [/: \S+ \S+ \S.*\. /.test(line), 'does not name the problem'],
-    [!/: got /.test(line) || /, expected ./.test(line), 'does not say what is expected'],
-    [/: .*\. [A-Z]/.test(line), 'does not say how to fix it'],
-    [!/undefined|\[object|\n\s+at /.test(line), 'contains internals of the program'],
-  ];
-  return complaints.filter(([good]) => !good).map(([, problem]) => `${problem}: ${line}`);
+  return problemsOf(error.message).flatMap((text) => {
+    const complaints: [boolean, string][] = [
+      [/^.+\n {2}fix: .+(\n {2}or: {2}.+)*$/.test(text), 'is not one line with the problem, and one for each fix'],
+      [
+        FACTORIES.test(text) || [': ', `/${id}: `, `/${id}/`].some((rest) => text.startsWith(CHART + rest)),
+        'does not say where',
+      ],
+      [/: \S+ \S+ \S.*\n/.test(text), 'does not name the problem'],
+      [!/: got /.test(text) || /, expected ./.test(text), 'does not say what is expected'],
+      [!/undefined|\[object|\n\s+at /.test(text), 'contains internals of the program'],
+    ];
+    return complaints.filter(([good]) => !good).map(([, problem]) => `${problem}: ${text}`);
+  });
 }

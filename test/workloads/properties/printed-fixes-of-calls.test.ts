@@ -94,7 +94,7 @@ test.each(CALLS)('the code that the errors about %s print is accepted', (struct,
   expect(errorOf(() => ({}))).toBeUndefined();
   const results = Object.keys(structs[struct]).flatMap((option) =>
     WRONG_VALUES.flatMap((wrong) => {
-      const printed = /(?:\. W|, or w)rite (.*)$/.exec(errorOf(() => ({ [option]: wrong })) ?? '')?.[1] ?? '';
+      const printed = /(?:fix:|or: ) (.*)$/.exec(errorOf(() => ({ [option]: wrong })) ?? '')?.[1] ?? '';
       const fix = printed.replace(/^\{ (.*) \}$/, '$1');
       const evaluate = compiled(fix);
       return evaluate && fix.startsWith(`${option}: `) && !fix.includes(String(wrong))
@@ -109,7 +109,7 @@ test.each(CALLS)('the code that the errors about %s print is accepted', (struct,
 
 test.each(NAMED)('the name that an error proposes for %s is accepted', (_, add) => {
   const errorOf = (name: string) => thrownBy(() => add(newChart(), name));
-  const proposed = WRONG_NAMES.flatMap((wrong) => /\. Write add\w+\('([^']*)'/.exec(errorOf(wrong) ?? '')?.[1] ?? []);
+  const proposed = WRONG_NAMES.flatMap((wrong) => /fix: add\w+\('([^']*)'/.exec(errorOf(wrong) ?? '')?.[1] ?? []);
 
   expect(proposed).not.toEqual([]);
   expect(proposed.flatMap((name) => errorOf(name) ?? [])).toEqual([]);

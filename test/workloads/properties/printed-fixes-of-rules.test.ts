@@ -35,7 +35,7 @@ function follow(program: Program, error: PrintedError, alternative: string): Pro
   const isSameRule = ({ id, rule, isOfPatch }: PrintedError) =>
     id === error.id && rule === error.rule && isOfPatch === error.isOfPatch;
   const others = synthesize(program).errors.filter((other) => isSameRule(other) && other !== error);
-  if (error.alternatives[0].startsWith('accept the risk')) fail('is the only alternative');
+  if (error.alternatives[0].startsWith('acceptedRisks: ')) fail('is the only alternative');
   let changedPrograms: Program[];
   try {
     changedPrograms = carryOut(program, error, alternative);
@@ -91,8 +91,13 @@ function wordingsInSource(): RegExp[] {
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('.ts'))
     .flatMap((file) => [...readFileSync(join(folder, file), 'utf8').matchAll(/(?<![`\w])fix`(.*?)`/g)])
-    .map(([, text]) => text.split(/\$\{.*?\}/).map((part) => part.replace(/[^\w\s]/g, '\\$&')))
-    .map((parts) => new RegExp(`(^|, and )${parts.join('.+')}($|, )`));
+    .map(([, text]) =>
+      text
+        .replace(/^write /, '')
+        .split(/\$\{.*?\}/)
+        .map((part) => part.replace(/[^\w\s]/g, '\\$&')),
+    )
+    .map((parts) => new RegExp(`(^|, (and )?)(write )?${parts.join('.+')}($|, )`));
 }
 
 beforeEach(() => jest.spyOn(process.stderr, 'write').mockReturnValue(true));

@@ -110,7 +110,7 @@ describe.each(Object.keys(VALID_PROPS))('%s', (construct) => {
     const results = placesOf(construct).flatMap(({ prop, inner }) =>
       WRONG_VALUES.flatMap((wrong) => {
         const error = errorOf(construct, () => pasted(valid, prop, inner, { [inner ?? prop]: wrong }));
-        const fix = /\. Write (.*)$/.exec(error ?? '')?.[1] ?? '';
+        const fix = /fix: (.*)$/.exec(error ?? '')?.[1] ?? '';
         const evaluate = compiled(fix);
         // A fix that only gives the wrong value another type can't make it right. One that names another prop is an
         // addition, not a replacement.

@@ -80,7 +80,7 @@ test.each<[string, () => unknown, string]>([
   [
     'a region of Azure',
     () => ObjectStore.s3({ ...S3, region: 'eastus' }),
-    "region: got 'eastus', expected the name of a region. Write region: 'eu-central-1'",
+    "region: got 'eastus', expected the name of a region\n  fix: region: 'eu-central-1'",
   ],
   [
     'a path that begins with a slash',
@@ -105,7 +105,7 @@ test.each<[string, () => unknown, string]>([
   [
     'a region with a space',
     () => ObjectStore.s3Compatible({ ...OWN, region: 'my region' }),
-    "region: got 'my region', expected the name of a region. Write region: 'my-region'",
+    "region: got 'my region', expected the name of a region\n  fix: region: 'my-region'",
   ],
   ['a missing Secret', () => ObjectStore.s3Compatible({ ...OWN, secretName: '' }), "secretName: got ''"],
   [
@@ -121,7 +121,7 @@ test.each<[string, () => unknown, string]>([
   [
     'the key of a CA without its Secret',
     () => ObjectStore.s3Compatible({ ...OWN, caKey: 'root.pem' }),
-    "caKey: it is a key of the Secret caSecretName, which is missing. Write caSecretName: 'minio-ca'",
+    "caKey: it is a key of the Secret caSecretName, which is missing\n  fix: caSecretName: 'minio-ca'",
   ],
   [
     'a certificate instead of its Secret',
@@ -168,6 +168,6 @@ test.each([
   ['a/./b', 'a/b'],
   ['.a/./v1..2', '.a/v1..2'],
 ])('the path %s is refused, and %s is accepted', (path, fixed) => {
-  expect(() => ObjectStore.s3({ bucket: 'backups', path })).toThrow(`Write path: '${fixed}'`);
+  expect(() => ObjectStore.s3({ bucket: 'backups', path })).toThrow(`fix: path: '${fixed}'`);
   expect(ObjectStore.s3({ bucket: 'backups', path: fixed }).flowName).toBe(`backups/${fixed}`);
 });

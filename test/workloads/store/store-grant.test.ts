@@ -69,8 +69,8 @@ describe('endpointOnlyForS3', () => {
       ObjectStore.s3Compatible(MINIO).grantRead(web, first);
       ObjectStore.s3Compatible({ ...MINIO, bucket: 'logs' }).grantRead(web, { ...second, variablePrefix: 'LOGS_' });
     };
-    expect(grantBoth(ONLY_S3, {})).toThrow('Write { endpointOnlyForS3: true } in each grant');
-    expect(grantBoth({}, ONLY_S3)).toThrow('Write { endpointOnlyForS3: true } in each grant');
+    expect(grantBoth(ONLY_S3, {})).toThrow('fix: { endpointOnlyForS3: true } in each grant');
+    expect(grantBoth({}, ONLY_S3)).toThrow('fix: { endpointOnlyForS3: true } in each grant');
     expect(grantBoth(ONLY_S3, ONLY_S3)).not.toThrow();
   });
 
@@ -99,8 +99,8 @@ test('a store without TLS is granted only with that risk', () => {
       store.grantRead(newWeb(newChart()), {
         acceptedRisks: rules.map((rule) => Risk.accept(rule, 'the mesh encrypts')),
       });
-  expect(grantWith()).toThrow(/has no TLS.*Risk.accept\(Rule.SECURITY_ENCRYPTED/);
-  expect(grantWith(Rule.STORAGE_DURABLE)).toThrow('Remove that risk');
+  expect(grantWith()).toThrow(/has no TLS(.|\n )*Risk.accept\(Rule.SECURITY_ENCRYPTED/);
+  expect(grantWith(Rule.STORAGE_DURABLE)).toThrow('fix: remove that risk');
   expect(grantWith(Rule.SECURITY_ENCRYPTED)).not.toThrow();
 });
 
@@ -151,7 +151,7 @@ describe('variables', () => {
     const options = { ...MINIO, caSecretName: 'tls' };
     const logs = ObjectStore.s3Compatible({ ...options, bucket: 'old-logs' });
     ObjectStore.s3Compatible(options).grantReadWrite(web);
-    expect(() => logs.grantRead(web)).toThrow("Write { variablePrefix: 'OLD_LOGS_' } in this grant");
+    expect(() => logs.grantRead(web)).toThrow("fix: { variablePrefix: 'OLD_LOGS_' } in this grant");
     logs.grantRead(web, { variablePrefix: 'OLD_LOGS_' });
     expect(variablesOf(chart)).toMatchObject({ BUCKET_NAME: 'uploads', OLD_LOGS_BUCKET_NAME: 'old-logs' });
     expect(podOf(chart).spec.volumes).toHaveLength(1);

@@ -14,17 +14,17 @@ describe('a declaration is refused with', () => {
     [
       'a parallelism of 0',
       () => declare({ parallelism: 0 }),
-      'shop/fraud: parallelism: got 0, expected a whole number of 1 or more. Write parallelism: 1',
+      'shop/fraud: parallelism: got 0, expected a whole number of 1 or more\n  fix: parallelism: 1',
     ],
     [
       'a parallelism above the number of key groups',
       () => declare({ parallelism: 721 }),
-      'parallelism: 721 exceeds maxParallelism, which is 720. Write parallelism: 720, or, if there is no state yet, maxParallelism: 1440',
+      'parallelism: 721 exceeds maxParallelism, which is 720\n  fix: parallelism: 720\n  or:  maxParallelism: 1440 if there is no state yet',
     ],
     [
       'more key groups than Flink supports',
       () => declare({}, { maxParallelism: 32769 }),
-      'maxParallelism: got 32769, expected a whole number from 1 to 32768. Write maxParallelism: 32768',
+      'maxParallelism: got 32769, expected a whole number from 1 to 32768\n  fix: maxParallelism: 32768',
     ],
     ['no key groups', () => declare({}, { maxParallelism: 0 }), 'maxParallelism: got 0'],
     [
@@ -35,17 +35,17 @@ describe('a declaration is refused with', () => {
     [
       'fewer slots than the parallelism',
       () => declare({ parallelism: 7 }, { slotsPerWorker: 2, workers: 3 }),
-      'workers: got 3 with 2 slots each, 6 in total, expected 7 slots, because each parallel instance needs one. Write workers: 4',
+      'workers: got 3 with 2 slots each, 6 in total, expected 7 slots, because each parallel instance needs one\n  fix: workers: 4',
     ],
     [
       'a worker without memory for its tasks',
       () => declare({}, { workerResources: memory(800) }),
-      'workerResources.memory: 800 MiB is too little to leave 128 MiB of heap for tasks after metaspace (256 MiB), overhead (192 MiB), Flink itself (256 MiB), network buffers (64 MiB) and managed memory (140 MiB). Write workerResources: { memory: { limit: Size.mebibytes(',
+      'workerResources.memory: 800 MiB is too little to leave 128 MiB of heap for tasks after metaspace (256 MiB), overhead (192 MiB), Flink itself (256 MiB), network buffers (64 MiB) and managed memory (140 MiB)\n  fix: workerResources: { memory: { limit: Size.mebibytes(',
     ],
     [
       'a leader without a heap',
       () => declare({}, { leaderResources: memory(600) }),
-      'leaderResources.memory: 600 MiB is too little to leave 128 MiB of heap after metaspace (256 MiB), overhead (192 MiB) and off-heap memory (128 MiB). Write leaderResources: { memory: { limit: Size.mebibytes(704) } }',
+      'leaderResources.memory: 600 MiB is too little to leave 128 MiB of heap after metaspace (256 MiB), overhead (192 MiB) and off-heap memory (128 MiB)\n  fix: leaderResources: { memory: { limit: Size.mebibytes(704) } }',
     ],
     [
       'a memory limit below the request',
@@ -55,7 +55,7 @@ describe('a declaration is refused with', () => {
     [
       'a network fraction of 1',
       () => declare({}, { memory: { networkFraction: 1 } }),
-      'memory.networkFraction: got 1, expected a number from 0 to less than 1. Write memory: { networkFraction: 0.1 }',
+      'memory.networkFraction: got 1, expected a number from 0 to less than 1\n  fix: memory: { networkFraction: 0.1 }',
     ],
     [
       'a volume for local recovery without state',
@@ -75,18 +75,18 @@ describe('a declaration is refused with', () => {
     [
       'too little metaspace',
       () => declare({}, { memory: { metaspace: Size.mebibytes(1) } }),
-      'memory.metaspace: got 1 MiB, expected 64 MiB or more. Write memory: { metaspace: Size.mebibytes(64) }',
+      'memory.metaspace: got 1 MiB, expected 64 MiB or more\n  fix: memory: { metaspace: Size.mebibytes(64) }',
     ],
     [
       'a volume that is too small',
       () => declare({}, { localRecovery: { size: Size.mebibytes(1) } }),
-      'localRecovery.size: got 1 MiB, expected 1 GiB or more. Write localRecovery: { size: Size.gibibytes(50) }',
+      'localRecovery.size: got 1 MiB, expected 1 GiB or more\n  fix: localRecovery: { size: Size.gibibytes(50) }',
     ],
     ['an unsupported version of Flink', () => FlinkVersion.of('1.19.2'), "got '1.19.2', expected 1.20.0 or later"],
     [
       'an incomplete version',
       () => FlinkVersion.of('2.3'),
-      "got '2.3', expected major.minor.patch. Write FlinkVersion.of('2.3.0')",
+      "got '2.3', expected major.minor.patch\n  fix: FlinkVersion.of('2.3.0')",
     ],
     [
       'a jar on a web server',
@@ -108,12 +108,12 @@ describe('a declaration is refused with', () => {
     [
       'a setting of the operator',
       () => declare({}, { config: { 'kubernetes.operator.savepoint.history.max.count': '5' } }),
-      "only the Flink operator reads this setting. Write it in settings of the FlinkOperator: settings: { 'kubernetes.operator.savepoint.history.max.count': '5' }",
+      "only the Flink operator reads this setting\n  fix: write it in settings of the FlinkOperator: settings: { 'kubernetes.operator.savepoint.history.max.count': '5' }",
     ],
     [
       'a derived setting',
       () => declare({}, { config: { 'kubernetes.cluster-id': 'x' } }),
-      "config['kubernetes.cluster-id']: a setting that starts with 'kubernetes.' can't be changed, because the library derives it. Remove it",
+      "config['kubernetes.cluster-id']: a setting that starts with 'kubernetes.' can't be changed, because the library derives it\n  fix: remove it",
     ],
     [
       'weaker checkpoints than guaranteed',
@@ -122,12 +122,12 @@ describe('a declaration is refused with', () => {
           { guarantees: { delivery: Delivery.EXACTLY_ONCE } },
           { config: { 'execution.checkpointing.mode': 'AT_LEAST_ONCE' } },
         ),
-      "shop/fraud: config['execution.checkpointing.mode']: got 'AT_LEAST_ONCE', expected EXACTLY_ONCE, which guarantees.delivery needs. Remove it, or write guarantees: { delivery: Delivery.AT_LEAST_ONCE }",
+      "shop/fraud: config['execution.checkpointing.mode']: got 'AT_LEAST_ONCE', expected EXACTLY_ONCE, which guarantees.delivery needs\n  fix: remove it\n  or:  guarantees: { delivery: Delivery.AT_LEAST_ONCE }",
     ],
     [
       'batch mode',
       () => declare({}, { config: { 'execution.runtime-mode': 'BATCH' } }),
-      "config['execution.runtime-mode']: a processor always runs in streaming mode, because batch mode has no checkpoints. Remove it, or run work that ends as a BatchJob",
+      "config['execution.runtime-mode']: a processor always runs in streaming mode, because batch mode has no checkpoints\n  fix: remove it\n  or:  run work that ends as a BatchJob",
     ],
     [
       'a limit for restarts',
@@ -137,7 +137,7 @@ describe('a declaration is refused with', () => {
     [
       'a secret key in a setting',
       () => declare({}, { config: { 'fs.s3a.access.key': 'AKIA' } }),
-      "config['fs.s3a.access.key']: got a value, expected no secret, because settings are stored in a ConfigMap. Store it in a Secret: pods: { secretVariables: [{ name: 'KEY', secretName: '...', key: '...' }] }, or the secretName of the store",
+      "config['fs.s3a.access.key']: got a value, expected no secret, because settings are stored in a ConfigMap\n  fix: store it in a Secret: pods: { secretVariables: [{ name: 'KEY', secretName: '...', key: '...' }] }\n  or:  the secretName of the store",
     ],
     [
       'a setting with two lines',
@@ -152,12 +152,12 @@ describe('a declaration is refused with', () => {
     [
       'a variable of the scripts',
       () => declare({ pods: { environment: { FLINK_CONF_DIR: '/x' } } }),
-      'pods: the start script overwrites the variable FLINK_CONF_DIR. Remove it',
+      'pods: the start script overwrites the variable FLINK_CONF_DIR\n  fix: remove it',
     ],
     [
       'checkpoints without a store',
       () => declare({ state: undefined, checkpointEvery: Duration.minutes(1) }),
-      "checkpointEvery: got an interval without state, expected a store for the checkpoints. Remove checkpointEvery, or write state: ObjectStore.s3Compatible({ bucket: '<bucket>', endpoint: '<https://host:port>', secretName: '<Secret>' })",
+      "checkpointEvery: got an interval without state, expected a store for the checkpoints\n  fix: remove checkpointEvery\n  or:  state: ObjectStore.s3Compatible({ bucket: '<bucket>', endpoint: '<https://host:port>', secretName: '<Secret>' })",
     ],
     [
       'more than one checkpoint per second',
@@ -187,12 +187,12 @@ describe('a declaration is refused with', () => {
     [
       'a location for the next savepoint',
       () => declare({ upgrade: Savepoint.at('s3://b/r8', 'r8') }),
-      "upgrade: got the location s3://b/r8, expected only a name, because the location is derived from it. Write upgrade: Savepoint.to('r8')",
+      "upgrade: got the location s3://b/r8, expected only a name, because the location is derived from it\n  fix: upgrade: Savepoint.to('r8')",
     ],
     [
       'the next savepoint without a store',
       () => declare({ state: undefined, upgrade: Savepoint.to('r8') }),
-      "upgrade: got a savepoint without state, expected no savepoint, because a processor without state can be changed directly. Remove upgrade, or write state: ObjectStore.s3Compatible({ bucket: '<bucket>', endpoint: '<https://host:port>', secretName: '<Secret>' })",
+      "upgrade: got a savepoint without state, expected no savepoint, because a processor without state can be changed directly\n  fix: remove upgrade\n  or:  state: ObjectStore.s3Compatible({ bucket: '<bucket>', endpoint: '<https://host:port>', secretName: '<Secret>' })",
     ],
     [
       'a start from a savepoint without a store',
@@ -208,12 +208,12 @@ describe('a declaration is refused with', () => {
     [
       'an exporter that Flink does not need',
       () => declare({ metrics: Metrics.jmxExporter({ image: 'x:1' }) }),
-      'metrics: Flink needs no exporter, because it exports its metrics itself. Write metrics: Metrics.ofSystem()',
+      'metrics: Flink needs no exporter, because it exports its metrics itself\n  fix: metrics: Metrics.ofSystem()',
     ],
     [
       'an ID that is too long for later runs',
       () => declare({}, {}, `${'f'.repeat(40)}-x`),
-      `shop/${'f'.repeat(40)}-x: id: got '${'f'.repeat(40)}-x' with 42 characters, expected at most 41, because the name can't be changed later, and a changed program runs in a Job <name>-leader-<run>, with up to 12 characters for the run. Write processorName: '${'f'.repeat(40)}'`,
+      `shop/${'f'.repeat(40)}-x: id: got '${'f'.repeat(40)}-x' with 42 characters, expected at most 41, because the name can't be changed later, and a changed program runs in a Job <name>-leader-<run>, with up to 12 characters for the run\n  fix: processorName: '${'f'.repeat(40)}'`,
     ],
     [
       'a name that is too long for later runs',
@@ -226,7 +226,7 @@ describe('a declaration is refused with', () => {
 
 test('for a parallelism above the limit of Flink, the error does not suggest more key groups', () => {
   expect(complaint(() => declare({ parallelism: 40000 }))).toMatch(
-    /40000 exceeds maxParallelism, which is 720\. Write parallelism: 720$/,
+    /40000 exceeds maxParallelism, which is 720\n {2}fix: parallelism: 720$/,
   );
 });
 
@@ -324,7 +324,7 @@ describe('the rules report', () => {
       [],
     ],
   ])('%s', (_, declaration, rules) => {
-    const found = findings(...declaration).map((text) => /\[?([a-z]+\/[a-z-]+)/.exec(text)?.[1]);
+    const found = findings(...declaration).map((text) => / \[([a-z]+\/[a-z-]+)\]\n/.exec(text)?.[1]);
     expect([...new Set(found)].sort()).toEqual([...rules].sort());
   });
 
@@ -334,7 +334,7 @@ describe('the rules report', () => {
       guarantees: { survives: 'none' as any, recoveryPoint: Duration.minutes(1) },
     });
     expect(found.join()).toMatch(
-      /recoveryPoint \(RPO\) is 60 s, but no checkpoints are stored outside of the pods\. Write state: .*, and write checkpointEvery: Duration\.seconds\(60\)/,
+      /recoveryPoint \(RPO\) is 60 s, but no checkpoints are stored outside of the pods \[recovery\/provided\]\n {2}fix: state: .*, and write checkpointEvery: Duration\.seconds\(60\)/,
     );
   });
 

@@ -77,7 +77,7 @@ describe('a processor that survives no failure, with its state on a volume for o
     ['widens it to a zone', JsonPatch.replace(`${TERM}/topologyKey`, 'topology.kubernetes.io/zone')],
     ['selects other pods', JsonPatch.replace(`${TERM}/labelSelector`, { matchLabels: { app: 'cache' } })],
   ])('is refused a patch that %s', (_, patch) => {
-    expect(() => synthesizeWith(patch)).toThrow(/storage\/shared.*no pod affinity keeps its 2 pods on one node/s);
+    expect(() => synthesizeWith(patch)).toThrow(/no pod affinity keeps its 2 pods on one node.*\[storage\/shared\]/s);
   });
 
   test('may have a patch that keeps the affinity', () => {

@@ -132,7 +132,7 @@ describe('leaders', () => {
     ['on premises', Platform.onPrem(), 'ObjectStore.s3Compatible({ bucket:'],
   ])('without a standby are reported with an example of a store %s', (_, platform, store) => {
     expect(declare({ state: undefined, platform }).processor.node.validate().join()).toContain(
-      `there is only 1 leader pod, so no other can take over while it is down. Write state: ${store}`,
+      `there is only 1 leader pod, so no other can take over while it is down [availability/single-point]\n  fix: state: ${store}`,
     );
   });
 
@@ -206,7 +206,7 @@ describe('workers', () => {
       'write the size in localRecovery.size',
     );
     expect(complaint(() => synth({}, { leaderResources: workerResources }))).toContain(
-      'Remove it: JobManagers keep no state on disk',
+      'fix: remove it: JobManagers keep no state on disk',
     );
   });
 
@@ -705,8 +705,8 @@ describe('stores', () => {
     ];
     const version = FlinkVersion.of('1.20.3');
     expect(complaint(() => declare({ state }, { version }))).toBe(
-      `shop/fraud: config['${tenant}']: got nothing, expected a value, because the store needs one, and Flink 1.20 can't read an empty value. ` +
-        `Write config: { '${tenant}': '...' }, or version: FlinkVersion.V2_3_0`,
+      `shop/fraud: config['${tenant}']: got nothing, expected a value, because the store needs one, and Flink 1.20 can't read an empty value\n  ` +
+        `fix: config: { '${tenant}': '...' }\n  or:  version: FlinkVersion.V2_3_0`,
     );
     const { find } = synth({ state }, { version, config: { [tenant]: 'contoso' } });
     expect(configuration(find, 'fraud-leader', 'flink-conf.yaml')).toMatchObject({ [tenant]: 'contoso' });

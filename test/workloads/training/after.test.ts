@@ -109,7 +109,7 @@ test.each<[string, () => unknown, string]>([
     () => evaluation({}, { schedule: '0 3 * * *' }),
     'either after another one or on a schedule',
   ],
-  ['a job while suspended', () => evaluation({}, { suspended: true }), 'Remove suspended'],
+  ['a job while suspended', () => evaluation({}, { suspended: true }), 'fix: remove suspended'],
   [
     'a job with a controller',
     () => evaluation({}, JOB_SETS),

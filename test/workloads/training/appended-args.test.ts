@@ -31,5 +31,5 @@ test('the checks of a command include its args', () => {
   expect(() => declare({ ...gang(2), framework, command: ['torchrun'], args: ['--standalone', 'train.py'] })).toThrow(
     'the torchrun argument --standalone overrides',
   );
-  expect(() => declare({ command: ['python'], args: ['train.py', '$(OUTPUT_DIR)'] })).toThrow('Declare output');
+  expect(() => declare({ command: ['python'], args: ['train.py', '$(OUTPUT_DIR)'] })).toThrow('fix: declare output');
 });

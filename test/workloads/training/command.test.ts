@@ -26,10 +26,10 @@ const sweep = Sweep.grid({ lr: ['0.1', '0.01'] });
 
 test('a command in one string is refused with the list to write, and a script gets a shell', () => {
   expect(() => declare({ command: ['python train.py', '--fast'] })).toThrow(
-    "Write command: ['python', 'train.py', '--fast']",
+    "fix: command: ['python', 'train.py', '--fast']",
   );
   expect(() => declare({ command: ['python a.py && python b.py'] })).toThrow(
-    "Write command: ['sh', '-c', 'python a.py && python b.py']",
+    "fix: command: ['sh', '-c', 'python a.py && python b.py']",
   );
 });
 
@@ -68,12 +68,12 @@ test.each<[string, Partial<TrainingJobProps>, RegExp]>([
   [
     'a path with arguments in one string',
     { command: ['./train.sh --fast'] },
-    /Write command: \['.\/train.sh', '--fast'\]/,
+    /fix: command: \['.\/train.sh', '--fast'\]/,
   ],
   [
     'a reference of a shell without one',
     { command: ['python', 'train.py', '$CHECKPOINT_DIR/a'] },
-    /command: no shell replaces \$CHECKPOINT_DIR.*Write \$\(CHECKPOINT_DIR\)/,
+    /command: no shell replaces \$CHECKPOINT_DIR.*\n {2}fix: write \$\(CHECKPOINT_DIR\)/,
   ],
   [
     'a reference of a shell in a variable',
@@ -84,7 +84,7 @@ test.each<[string, Partial<TrainingJobProps>, RegExp]>([
   [
     'such a folder in a variable',
     { pods: { environment: { LOGS: '$(OUTPUT_DIR)/logs' } } },
-    /environment: the job has no variable OUTPUT_DIR.*Declare output/,
+    /environment: the job has no variable OUTPUT_DIR.*\n {2}fix: declare output/,
   ],
   [
     'a placeholder in a variable',

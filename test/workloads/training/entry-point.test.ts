@@ -54,21 +54,21 @@ test.each<[string, Partial<TrainingJobProps>, string]>([
   [
     'stalledAfter',
     { stalledAfter: Duration.minutes(30) },
-    'research/words: stalledAfter: it needs a script that records the progress, and none can run before the entry point of the image. Write the entry point and its arguments in command instead of args, or remove stalledAfter',
+    'research/words: stalledAfter: it needs a script that records the progress, and none can run before the entry point of the image\n  fix: write the entry point and its arguments in command instead of args\n  or:  remove stalledAfter',
   ],
-  ['startDeadline', { ...gang(2), startDeadline: Duration.minutes(5) }, 'or remove startDeadline'],
-  ['several roles in a Job', SERVERS, 'or write operator: JobSetController.existing('],
-  ['parameters of a sweep', { sweep: Sweep.grid({ lr: ['1', '2'] }) }, 'or write Sweep.numbered(2)'],
-  ['a ranking', { sweep: Sweep.numbered(2, { best: BestScore.LOWEST }) }, 'or remove best'],
+  ['startDeadline', { ...gang(2), startDeadline: Duration.minutes(5) }, 'or:  remove startDeadline'],
+  ['several roles in a Job', SERVERS, 'or:  operator: JobSetController.existing('],
+  ['parameters of a sweep', { sweep: Sweep.grid({ lr: ['1', '2'] }) }, 'or:  Sweep.numbered(2)'],
+  ['a ranking', { sweep: Sweep.numbered(2, { best: BestScore.LOWEST }) }, 'or:  remove best'],
   ['a limit for trials', { sweep: Sweep.numbered(2, { trialDeadline: Duration.hours(1) }) }, 'remove trialDeadline'],
-  ['neither command nor args', { args: undefined }, 'Write args: [] to start the entry point of the image, or'],
+  ['neither command nor args', { args: undefined }, 'fix: args: [] to start the entry point of the image\n  or:'],
 ])('%s is refused', (_, change, error) => {
   expect(() => declare({ ...ENTRY_POINT, ...change })).toThrow(error);
 });
 
 test('a reference in the form of a shell is refused, unless it may be in a script', () => {
   const warnings = (args: string[]) => warningsOf(() => declare({ ...ENTRY_POINT, args }));
-  expect(() => warnings(['--out=${CHECKPOINT_DIR}/a'])).toThrow('Write $(CHECKPOINT_DIR)');
+  expect(() => warnings(['--out=${CHECKPOINT_DIR}/a'])).toThrow('fix: write $(CHECKPOINT_DIR)');
   expect(warnings(['python train.py --out "$CHECKPOINT_DIR"'])).toBe('');
   expect(warnings(ARGS)).toBe('');
 });

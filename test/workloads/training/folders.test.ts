@@ -78,7 +78,7 @@ test.each<[string, Partial<TrainingJobProps>, RegExp]>([
 
 test('several nodes can copy their data and output, but not their checkpoints', () => {
   const props = { ...gang(2), output: bucket('out'), localCopy: true };
-  expect(() => declare({ ...props, ...inBucket() })).toThrow(/Checkpoints\.claim.*or localCopy: false/s);
+  expect(() => declare({ ...props, ...inBucket() })).toThrow(/Checkpoints\.claim.*\n {2}or: {2}localCopy: false/);
   expect(() => declare(props)).not.toThrow();
   const checkpoints = Checkpoints.store(bucket(), { ...TIMES, localCopy: false });
   expect(variables(declare({ ...props, checkpoints })).CHECKPOINT_DIR).toBe('s3://models/words/r1');
@@ -134,7 +134,7 @@ describe('two runs with one folder', () => {
       const former = declare({ ...stores, ...first }, chart);
       declare({ ...stores, ...CONTINUED, after: waits ? former : undefined }, chart, 'second');
     };
-    expect(() => declareBoth({})).toThrow(/is active too.*Remove the former run/s);
+    expect(() => declareBoth({})).toThrow(/is active too.*\n {2}fix: remove the former run/s);
     expect(() => declareBoth({ suspended: true })).not.toThrow();
     expect(() => declareBoth({}, true)).not.toThrow();
   });

@@ -7,7 +7,9 @@ test.each([
   'A=1 torchrun train.py |& grep -v Warning',
   'uv run python -m trainer \\\n  --fast |\n  ts',
 ])('%j is refused without pipefail', (script) => {
-  expect(() => declare({ command: ['sh', '-c', script] })).toThrow("Begin command with 'bash', '-o', 'pipefail', '-c'");
+  expect(() => declare({ command: ['sh', '-c', script] })).toThrow(
+    "fix: begin command with 'bash', '-o', 'pipefail', '-c'",
+  );
   expect(() => declare({ command: ['bash', '-o', 'pipefail', '-c', script] })).not.toThrow();
   expect(() => declare({ command: ['bash', '-c', `set -eo pipefail\n${script}`] })).not.toThrow();
 });
@@ -33,7 +35,7 @@ test.each([
 test('a script of files is checked too', () => {
   const files = [TrainingFiles.fromTexts({ 'bin/run.sh': '#!/bin/bash\npython train.py | tee log\n' })];
   for (const command of [['bash', 'bin/run.sh'], ['./bin/run.sh'], ['sh', '-c', 'exec bash bin/run.sh']]) {
-    expect(() => declare({ files, command })).toThrow('Start it with bash -o pipefail bin/run.sh');
+    expect(() => declare({ files, command })).toThrow('fix: start it with bash -o pipefail bin/run.sh');
   }
   expect(() => declare({ files, command: ['bash', '-o', 'pipefail', 'bin/run.sh'] })).not.toThrow();
 });
@@ -45,13 +47,13 @@ test.each([
   'if [ -e last ]; then python train.py --resume; else ./train; fi; echo done',
   'for seed in 1 2; do bash train.sh $seed; done',
 ])('%j is refused without set -e', (script) => {
-  expect(() => declare({ command: ['sh', '-c', script] })).toThrow('Begin the script with set -e');
+  expect(() => declare({ command: ['sh', '-c', script] })).toThrow('fix: begin the script with set -e');
   expect(() => declare({ command: ['sh', '-c', `set -e\n${script}`] })).not.toThrow();
   expect(() => declare({ command: ['sh', '-ec', script] })).not.toThrow();
 });
 
 test('the options of a shebang count only if no shell is named', () => {
   const files = [TrainingFiles.fromTexts({ 'run.sh': '#!/bin/bash -e\npython train.py\necho done\n' })];
-  expect(() => declare({ files, command: ['bash', 'run.sh'] })).toThrow('Begin run.sh with set -e');
+  expect(() => declare({ files, command: ['bash', 'run.sh'] })).toThrow('fix: begin run.sh with set -e');
   expect(() => declare({ files, command: ['./run.sh'] })).not.toThrow();
 });

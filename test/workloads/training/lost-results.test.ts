@@ -21,7 +21,7 @@ describe('an output in the temporary space', () => {
     ['the parent of the working directory', { ...files({ 'train.py': '' }), ...passing('--out_dir=../out') }],
     ['a variable', { pods: { environment: { SAVE_DIR: '/tmp/out' } } }],
   ])('is refused in %s', (_, props) => {
-    expect(() => declare(props)).toThrow(/is lost with the pod.*Write \$\(CHECKPOINT_DIR\) instead/);
+    expect(() => declare(props)).toThrow(/is lost with the pod.*\n {2}fix: write \$\(CHECKPOINT_DIR\) instead/);
   });
 
   test.each<[string, Props]>([

@@ -107,7 +107,7 @@ test.each<[string, Partial<TrainingJobProps>, string]>([
   [
     'two claims at one path',
     { ...AT_FSX, cache: volumeAt('/fsx', 'models') },
-    "research/words: mountAt: the PVC team at /fsx overlaps with the PVC models at /fsx. Write another path for one of them, such as mountAt: '/mnt/team' for team",
+    "research/words: mountAt: the PVC team at /fsx overlaps with the PVC models at /fsx\n  fix: write another path for one of them, such as mountAt: '/mnt/team' for team",
   ],
   [
     'a claim above the default path of data',
@@ -152,6 +152,6 @@ test('paths that only begin alike do not clash', () => {
 
 test('checkpoints in an object store have no mount path', () => {
   expect(() => Checkpoints.store(ObjectStore.s3({ bucket: 'models' }), { ...TIMES, mountAt: '/fsx' })).toThrow(
-    'Checkpoints.store: mountAt: an object store is not mounted. Remove mountAt',
+    'Checkpoints.store: mountAt: an object store is not mounted\n  fix: remove mountAt',
   );
 });

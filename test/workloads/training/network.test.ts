@@ -158,7 +158,7 @@ test('several workers with GPUs and no network get a warning, which TCP turns of
   expect(process.stderr.write).not.toHaveBeenCalled();
   expect(template({})).toEqual(accepted);
   expect(process.stderr.write).toHaveBeenCalledWith(
-    expect.stringMatching(/the 4 workers exchange gradients over TCP.*32 GPUs.*Network\.efa/),
+    expect.stringMatching(/the 4 workers exchange gradients over TCP.*32 GPUs.*\n {2}fix: .*Network\.efa/),
   );
 });
 
@@ -166,12 +166,12 @@ test.each<[string, () => unknown, string]>([
   [
     'EFA on a size without it',
     () => Network.efa({ instanceType: 'g5.xlarge' }),
-    'g5.xlarge has no EFA. Use one of g5.8xlarge',
+    'g5.xlarge has no EFA\n  fix: use one of g5.8xlarge',
   ],
   [
     'EFA in a family without it',
     () => Network.efa({ instanceType: 'inf2.48xlarge' }),
-    'inf2.48xlarge has no EFA. Write network: Network.tcp()',
+    'inf2.48xlarge has no EFA\n  fix: network: Network.tcp()',
   ],
   [
     'EFA on an unknown type',
@@ -200,8 +200,8 @@ test.each<[string, () => unknown, string]>([
   ],
   ['EFA on AKS', () => template({ network: P5, platform: AKS }), 'EFA exists only on AWS'],
   ['InfiniBand on EKS', () => template({ network: IB }), 'AWS has neither InfiniBand nor RoCE'],
-  ['RDMA on GKE', () => template({ network: IB, platform: GKE }), 'Write network: Network.gpuDirect('],
-  ['GPUDirect on EKS', () => template({ network: A4 }), 'or write network: Network.efa('],
+  ['RDMA on GKE', () => template({ network: IB, platform: GKE }), 'fix: network: Network.gpuDirect('],
+  ['GPUDirect on EKS', () => template({ network: A4 }), 'or:  network: Network.efa('],
   [
     'GPUDirect on another machine',
     () => Network.gpuDirect({ machineType: 'a3-megagpu-8g' }),

@@ -16,7 +16,7 @@ const ownVolume = (mountPath: string, readOnly?: boolean) => ({
 test.each(CONTROLLERS)('an output on the root file system of a %s gets one warning', (_, operator) => {
   expect(warnings({ ...TO_FSX, operator, framework: PyTorch.distributed({ nodes: 1 }) })).toBe(
     'warning: research/words: command: --output_dir is /fsx/out, which is on the read-only root file system, so the trainer fails when it ' +
-      "first writes there. Write $(CHECKPOINT_DIR) instead, or write mountAt: '/fsx' in the options of checkpoints\n",
+      "first writes there\n  fix: write $(CHECKPOINT_DIR) instead\n  or:  mountAt: '/fsx' in the options of checkpoints\n",
   );
 });
 
@@ -72,7 +72,7 @@ test('a volume that a patch adds counts', () => {
 });
 
 describe('the fix', () => {
-  const fix = (change: Partial<TrainingJobProps>) => warnings(change).split('first writes there. ')[1].trim();
+  const fix = (change: Partial<TrainingJobProps>) => warnings(change).split('first writes there\n')[1].trim();
 
   test.each<[string, Partial<TrainingJobProps>]>([
     ['another argument', passing('--output_dir=/checkpoints/words/r1')],
@@ -84,25 +84,29 @@ describe('the fix', () => {
     ["root's home", passing('--checkpoint_dir', '/root/saved')],
     ['the folder of the trainer', { command: ['python', '/project/train.py', '--output_dir=/project/out'] }],
     ['the parent of data', { ...IMAGES, ...passing('--output_dir=/data/out') }],
-  ])('mounts nothing over %s', (_, change) => expect(fix(change)).toBe('Write $(CHECKPOINT_DIR) instead'));
+  ])('mounts nothing over %s', (_, change) => expect(fix(change)).toBe('fix: write $(CHECKPOINT_DIR) instead'));
 
   test.each<[string, Partial<TrainingJobProps>, string]>([
-    ['args', { command: undefined, args: ['--output_dir=/root/a'] }, 'Write $(CHECKPOINT_DIR) instead'],
-    ['a schedule', { ...TO_FSX, schedule: '@daily', deadline: Duration.hours(2) }, 'Write $(CHECKPOINT_DIR) instead'],
+    ['args', { command: undefined, args: ['--output_dir=/root/a'] }, 'fix: write $(CHECKPOINT_DIR) instead'],
+    [
+      'a schedule',
+      { ...TO_FSX, schedule: '@daily', deadline: Duration.hours(2) },
+      'fix: write $(CHECKPOINT_DIR) instead',
+    ],
     [
       'checkpoints in a bucket',
       { ...TO_FSX, ...IN_BUCKET },
-      "Write output: SharedVolume.existing('<claim>', { mountAt: '/fsx' })",
+      "fix: output: SharedVolume.existing('<claim>', { mountAt: '/fsx' })",
     ],
     [
       'an output on a claim',
       { ...TO_FSX, ...IN_BUCKET, output: SharedVolume.existing('team') },
-      "Write $(OUTPUT_DIR) instead, or write mountAt: '/fsx' in the options of the output's volume",
+      "fix: write $(OUTPUT_DIR) instead\n  or:  mountAt: '/fsx' in the options of the output's volume",
     ],
     [
       'only buckets',
       { ...TO_FSX, ...IN_BUCKET, output: ObjectStore.s3({ bucket: 'results' }) },
-      'Write localCopy: true, and a folder below $(OUTPUT_DIR)',
+      'fix: localCopy: true, and a folder below $(OUTPUT_DIR)',
     ],
   ])('suits a job with %s', (_, change, text) => expect(fix(change)).toContain(text));
 });
@@ -110,7 +114,7 @@ describe('the fix', () => {
 test('args that name the folder of an undeclared output are refused', () => {
   const job = { command: undefined, args: ['--output_dir=$(OUTPUT_DIR)', '--save_dir=$(CHECKPOINT_DIR)'] };
   expect(() => warnings(job)).toThrow(
-    'research/words: args: the job has no variable OUTPUT_DIR, so the trainer gets the text $(OUTPUT_DIR) as its folder. Declare output',
+    'research/words: args: the job has no variable OUTPUT_DIR, so the trainer gets the text $(OUTPUT_DIR) as its folder\n  fix: declare output',
   );
   expect(warnings({ ...job, output: SharedVolume.existing('models') })).toBe('');
 });

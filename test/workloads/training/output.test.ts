@@ -39,7 +39,7 @@ test.each<[string, IStore, string]>([
 test('a reader that does not wait for the writer is refused, with a declaration that reads the same folder', () => {
   const chart = research();
   const data = [preparation(RESULTS, chart).outputAs('tokens')];
-  expect(() => declare({ data }, chart)).toThrow(/does not wait for research\/prepare.*folder: 'prepare\/r1'/);
+  expect(() => declare({ data }, chart)).toThrow(/does not wait for research\/prepare(.|\n )*folder: 'prepare\/r1'/);
   expect(variables(declare({ data: [{ name: 'tokens', store: RESULTS, folder: 'prepare/r1' }] })).DATA_TOKENS).toBe(
     '/data/tokens/prepare/r1',
   );
@@ -56,7 +56,7 @@ test('a reader of a scheduled writer is not told to wait for it', () => {
 test('a claim of another namespace is refused', () => {
   const app = new App();
   const data = [preparation(RESULTS, research(app, 'other')).outputAs('tokens')];
-  expect(() => declare({ data }, research(app))).toThrow('Declare both jobs in the same namespace');
+  expect(() => declare({ data }, research(app))).toThrow('fix: declare both jobs in the same namespace');
 });
 
 test('a job without output has none to read', () => {

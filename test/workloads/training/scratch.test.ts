@@ -48,6 +48,6 @@ test('temporaryStorage is reserved if it is above the default', () => {
 
 test('both sizes together are refused', () => {
   expect(() => declare({ resources: reserving(800), temporaryStorage: Size.gibibytes(900) })).toThrow(
-    'Remove temporaryStorage',
+    'fix: remove temporaryStorage',
   );
 });

@@ -13,5 +13,5 @@ test.each(CONTROLLERS)('%s: setup runs before the command', (_, operator) => {
 test('setup needs a command and a shell', () => {
   expect(() => declare({ setup, command: undefined, args: [] })).toThrow(/setup.*in command instead of args/s);
   expect(() => declare({ setup, shell: false })).toThrow(/setup.*remove shell/is);
-  expect(() => declare({ setup: ' ' })).toThrow('Remove setup');
+  expect(() => declare({ setup: ' ' })).toThrow('fix: remove setup');
 });

@@ -19,10 +19,12 @@ test.each(CONTROLLERS)(
 );
 
 test('PyTorch with one process for several GPUs is told to remove the framework', () => {
-  expect(() => declare({ ...FOUR_GPUS, framework: PyTorch.distributed({ nodes: 1 }) })).toThrow('or remove framework');
+  expect(() => declare({ ...FOUR_GPUS, framework: PyTorch.distributed({ nodes: 1 }) })).toThrow(
+    'or:  remove framework',
+  );
   expect(
     warningsOf(() => declare({ ...FOUR_GPUS, framework: PyTorch.distributed({ nodes: 1, processesPerNode: 1 }) })),
-  ).toMatch(/LOCAL_RANK.*Remove framework/);
+  ).toMatch(/LOCAL_RANK.*\n {2}fix: remove framework/);
 });
 
 describe('a job without checkpoints', () => {
@@ -45,7 +47,7 @@ describe('a job without checkpoints', () => {
     ['with a framework', { framework: PyTorch.distributed({ nodes: 2 }), output: SharedVolume.existing('results') }],
   ])('is refused as a training, %s', (_, props) => {
     expect(() => objectOf(declare({ ...STEP, ...props }), 'Job')).toThrow(
-      /checkpoint\/durable.*declare output and no framework/,
+      /checkpoint\/durable(.|\n )*declare output and no framework/,
     );
   });
 });
@@ -56,7 +58,7 @@ test('one pod on EKS is told to create its claim for one node, which works', () 
       declare({ platform: EKS, checkpoints: Checkpoints.create(Size.gibibytes(1), { ...TIMES, access }) }),
       'PersistentVolumeClaim',
     );
-  expect(() => claimWith()).toThrow('or write access: ClaimAccess.ONE_NODE');
+  expect(() => claimWith()).toThrow('or:  access: ClaimAccess.ONE_NODE');
   expect(claimWith(ClaimAccess.ONE_NODE).spec).toMatchObject({
     accessModes: ['ReadWriteOnce'],
     storageClassName: 'gp3',

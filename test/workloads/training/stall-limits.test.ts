@@ -104,7 +104,7 @@ test.each<[string, Partial<TrainingJobProps>]>([
 ])('startDeadline is refused with %s, where nothing would enforce it', (_, change) => {
   const props = { ...gang(2), framework: PyTorch.distributed({ nodes: 2 }), ...change };
   expect(() => declare({ ...props, startDeadline: Duration.minutes(5) })).toThrow(
-    /startDeadline: .*Remove startDeadline/,
+    /startDeadline: .*\n {2}fix: remove startDeadline/,
   );
   expect(() => declare(props)).not.toThrow();
 });

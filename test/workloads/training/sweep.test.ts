@@ -107,7 +107,7 @@ test.each<[string, () => unknown, string | RegExp]>([
   [
     'Kubernetes 1.28',
     () => specOf({ platform: Platform.onPrem({ kubernetesVersion: '1.28' }) }),
-    "kubernetesVersion '1.29' or later",
+    'expected 1.29 or later',
   ],
   [
     'parameters that fill a variable',
@@ -117,7 +117,7 @@ test.each<[string, () => unknown, string | RegExp]>([
   [
     'a controller',
     () => specOf({ operator: JobSetController.existing({ version: '0.12.0' }) }),
-    /sweep: got 6 trials for a JobSet.*remove operator/,
+    /sweep: got 6 trials for a JobSet(.|\n )*remove operator/,
   ],
   [
     'a ranking in an object store',

@@ -103,10 +103,7 @@ describe('a run', () => {
       app.node.validate();
       return app;
     };
-    const problems = (app: App) =>
-      app.node
-        .findAll()
-        .flatMap((construct) => construct.node.validate().map((text) => `${construct.node.path}: ${text}`));
+    const problems = (app: App) => app.node.findAll().flatMap((construct) => construct.node.validate());
     const created = (gibibytes = 10) =>
       Checkpoints.create(Size.gibibytes(gibibytes), { ...TIMES, storageClass: 'files' });
     const store = (role: string) =>
@@ -141,13 +138,13 @@ describe('a run', () => {
 
     test('is refused with the same name', () => {
       expect(problems(together({}, {}))).toEqual([
-        "b/mnist: name: got jobName 'mnist' and run 'r7' in research, which a/mnist already has, expected a unique name, because the names of all objects begin with it. Give one of them another run, or another jobName",
+        "b/mnist: name: got jobName 'mnist' and run 'r7' in research, which a/mnist already has, expected a unique name, because the names of all objects begin with it\n  fix: give one of them another run\n  or:  another jobName",
       ]);
     });
 
     test('is refused if it creates the claim with other properties', () => {
       expect(problems(together({ checkpoints: created() }, { run: 'r8', checkpoints: created(20) }))).toEqual([
-        "b/mnist: PVC mnist-checkpoints: got different properties than in a/mnist, expected the same size and class, or a PVC that is created only once. Use the same values here, or Checkpoints.claim('mnist-checkpoints', { ... })",
+        "b/mnist: PVC mnist-checkpoints: got different properties than in a/mnist, expected the same size and class, or a PVC that is created only once\n  fix: use the same values here\n  or:  Checkpoints.claim('mnist-checkpoints', { ... })",
       ]);
     });
 
@@ -156,13 +153,13 @@ describe('a run', () => {
       expect(
         problems(together({ ...eks, checkpoints: store('a') }, { ...eks, run: 'r8', checkpoints: store('b') })),
       ).toEqual([
-        'b/mnist: ServiceAccount mnist-task: got a different cloud identity than in a/mnist, expected the same identity, because the pods of both use the same ServiceAccount. Use the same cloud identity for the stores of both, or give one of them another jobName',
+        'b/mnist: ServiceAccount mnist-task: got a different cloud identity than in a/mnist, expected the same identity, because the pods of both use the same ServiceAccount\n  fix: use the same cloud identity for the stores of both\n  or:  give one of them another jobName',
       ]);
     });
 
     test('is refused if the names of their objects are equal by chance', () => {
       expect(problems(together({ jobName: 'a-b', run: 'c' }, { jobName: 'a', run: 'b-c' }))).toContain(
-        'b/mnist: name: got Job research/a-b-c-task, which already exists as a/mnist/Job-a-b-c-task, expected unique names for objects of the same kind in a namespace. Give one of them another run, or another jobName',
+        'b/mnist: name: got Job research/a-b-c-task, which already exists as a/mnist/Job-a-b-c-task, expected unique names for objects of the same kind in a namespace\n  fix: give one of them another run\n  or:  another jobName',
       );
     });
   });
@@ -253,7 +250,7 @@ describe('failures', () => {
   test('a last checkpoint that takes longer than a node drain waits is refused', () => {
     const checkpoints = Checkpoints.claim('kept', { every: Duration.minutes(30), takes: Duration.minutes(15) });
     expect(() => synth({ checkpoints })).toThrow(
-      'shutdown/drain-limit: the task pods have a grace period of 930 s (900 s for their last checkpoint), but a node drain on aks waits only 600 s',
+      'the task pods have a grace period of 930 s (900 s for their last checkpoint), but a node drain on aks waits only 600 s [shutdown/drain-limit]',
     );
     expect(() =>
       synth({ checkpoints, platform: Platform.aks({ region: 'eastus', drainLimit: Duration.minutes(20) }) }),
@@ -271,7 +268,7 @@ describe('failures', () => {
 describe('checkpoints', () => {
   test('can only be omitted if the risk is accepted', () => {
     expect(() => synth({ checkpoints: undefined })).toThrow(
-      'checkpoint/durable: the pods make no checkpoints, so the loss of one pod discards all work',
+      'the pods make no checkpoints, so the loss of one pod discards all work [checkpoint/durable]',
     );
     expect(() =>
       synth({
@@ -335,7 +332,7 @@ describe('checkpoints', () => {
       TIMES,
     );
     expect(() => synth({ checkpoints })).toThrow(
-      'storage/shared: only one node can mount the PVC mnist-checkpoints (ClaimAccess.ONE_NODE), but 3 pods share it. Use a PVC with ClaimAccess.MANY_NODES',
+      'only one node can mount the PVC mnist-checkpoints (ClaimAccess.ONE_NODE), but 3 pods share it [storage/shared]\n  fix: use a PVC with ClaimAccess.MANY_NODES',
     );
   });
 });
@@ -438,19 +435,19 @@ describe('pods', () => {
       ],
     });
     expect(() => synth({ spot: true, checkpoints: undefined })).toThrow(
-      'checkpoint/interruptible: the task pods run on interruptible nodes',
+      'the task pods run on interruptible nodes, but store no checkpoint in an object store or on a shared volume [checkpoint/interruptible]',
     );
     expect(() => synth({ spot: true })).toThrow(
-      'checkpoint/interruptible: the task pods need 40 s for their last checkpoint, but aks removes the node after 30 s',
+      'the task pods need 40 s for their last checkpoint, but aks removes the node after 30 s, so up to 600 s of work are lost each time [checkpoint/interruptible]',
     );
   });
 
   test('on spot nodes need faster checkpoints only if checkpoints are declared', () => {
     expect(() => synth({ spot: true, checkpoints: undefined })).toThrow(
-      /on a shared volume\. Write checkpoints: .*, or write spot: false, or accept the risk/,
+      /on a shared volume \[checkpoint\/interruptible\]\n {2}fix: checkpoints: .*\n {2}or: {2}spot: false\n {2}or: {2}acceptedRisks: /,
     );
     expect(() => synth({ spot: true })).toThrow(
-      'lost each time. Make checkpoints faster, and write takes: Duration.seconds(30), or write spot: false, or accept',
+      'lost each time [checkpoint/interruptible]\n  fix: make checkpoints faster, and write takes: Duration.seconds(30)\n  or:  spot: false\n  or:  accept',
     );
   });
 
@@ -477,10 +474,10 @@ describe('pods', () => {
 describe('gangs', () => {
   test('without a queue need an accepted risk, because half of the pods could wait for the other half', () => {
     expect(() => synth({ acceptedRisks: [] })).toThrow(
-      'gang/all-or-nothing: the 3 pods can only work together, but no queue or scheduler starts all of them or none',
+      'the 3 pods can only work together, but no queue or scheduler starts all of them or none [gang/all-or-nothing]',
     );
     expect(() => synth({ acceptedRisks: [] })).toThrow(
-      ". Write queue: Kueue.existing({ version: '0.19.2' }).queue('research'), or accept the risk",
+      "\n  fix: queue: Kueue.existing({ version: '0.19.2' }).queue('research')\n  or:  acceptedRisks: ",
     );
   });
 
@@ -563,7 +560,7 @@ describe('a training job is refused with', () => {
     [
       'a name that is too long together with its run',
       { jobName: 'a'.repeat(63) },
-      `Shorten "${'a'.repeat(63)}" to 53 characters or fewer beside its run "r7", such as "${'a'.repeat(53)}"`,
+      `fix: shorten "${'a'.repeat(63)}" to 53 characters or fewer beside its run "r7", such as "${'a'.repeat(53)}"`,
     ],
     ['no command', { command: [] }, 'command: got [], expected a list of strings with the program and its arguments'],
     ['an invalid image', { image: 'mnist:7 ' }, "image: got the image 'mnist:7 '"],
@@ -572,7 +569,7 @@ describe('a training job is refused with', () => {
     [
       'a deadline of less than a second',
       { deadline: Duration.millis(500) },
-      'deadline: got 0.5 s, expected whole seconds, 1 or more. Write deadline: Duration.seconds(1)',
+      'deadline: got 0.5 s, expected whole seconds, 1 or more\n  fix: deadline: Duration.seconds(1)',
     ],
     ['the user root', { user: 0 }, 'user: got 0, expected a whole number of 1 or more'],
     [
@@ -618,12 +615,12 @@ describe('a training job is refused with', () => {
           TIMES,
         ),
       },
-      'identity of the stores: got eks.amazonaws.com/role-arn on aks, expected an identity that aks supports (azure.workload.identity/client-id), because the pods would otherwise have no access to the stores. Use a store in the cloud of aks, or a store with access keys',
+      'identity of the stores: got eks.amazonaws.com/role-arn on aks, expected an identity that aks supports (azure.workload.identity/client-id), because the pods would otherwise have no access to the stores\n  fix: use a store in the cloud of aks\n  or:  a store with access keys',
     ],
     [
       'a new claim of a class for one node',
       { checkpoints: Checkpoints.create(Size.gibibytes(1), TIMES) },
-      "storage/shared: the PVC mnist-checkpoints would stay pending, because the storage class managed-csi-premium (the default on aks) does not support ReadWriteMany. Write storageClass: 'azurefile-csi' or 'azurefile-csi-premium', which every cluster with the Azure Files driver has, or accept the risk: acceptedRisks: [Risk.accept(Rule.STORAGE_SHARED, 'why')]",
+      "the PVC mnist-checkpoints would stay pending, because the storage class managed-csi-premium (the default on aks) does not support ReadWriteMany [storage/shared]\n  fix: storageClass: 'azurefile-csi' or 'azurefile-csi-premium', which every cluster with the Azure Files driver has\n  or:  acceptedRisks: [Risk.accept(Rule.STORAGE_SHARED, 'why')]",
     ],
     [
       'more shared memory than memory',
@@ -638,7 +635,7 @@ describe('a training job is refused with', () => {
     [
       'suspended and a queue, which would start it',
       { suspended: true, queue: Kueue.existing({ version: '0.19.2' }).queue('research') },
-      'suspended: got true in research, a queue of kueue, expected only one of them, because kueue decides when work starts, and would start this job as soon as there is capacity. Remove suspended, and hold the job back with stopPolicy: Hold in the LocalQueue research',
+      'suspended: got true in research, a queue of kueue, expected only one of them, because kueue decides when work starts, and would start this job as soon as there is capacity\n  fix: remove suspended, and hold the job back with stopPolicy: Hold in the LocalQueue research',
     ],
     [
       'the same data twice',
@@ -658,7 +655,7 @@ describe('a training job is refused with', () => {
     [
       'a variable that the framework sets',
       { pods: { environment: { TF_CONFIG: '{}' } } },
-      'environment variable TF_CONFIG of task: the library already sets this variable in each pod. Remove TF_CONFIG from environment',
+      'environment variable TF_CONFIG of task: the library already sets this variable in each pod\n  fix: remove TF_CONFIG from environment',
     ],
     [
       'stores in different regions',
@@ -681,12 +678,12 @@ describe('a training job is refused with', () => {
     [
       'an invalid topology',
       () => Accelerator.tpu({ perWorker: 4, model: 'x', topology: '16' }),
-      "Accelerator.tpu: topology: got '16', expected two or three numbers with x between them. Write topology: '2x4'",
+      "Accelerator.tpu: topology: got '16', expected two or three numbers with x between them\n  fix: topology: '2x4'",
     ],
     [
       'more chips in a machine than in the slice',
       () => Accelerator.tpu({ perWorker: 8, model: 'x', topology: '2x2' }),
-      'Accelerator.tpu: perWorker: got 8 of the 4 chips of 2x2, expected the number of chips in each machine, which must divide the number in the slice. Write perWorker: 4, or another topology',
+      'Accelerator.tpu: perWorker: got 8 of the 4 chips of 2x2, expected the number of chips in each machine, which must divide the number in the slice\n  fix: perWorker: 4\n  or:  another topology',
     ],
     [
       'checkpoints that take longer than the time between them',

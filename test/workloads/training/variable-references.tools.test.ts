@@ -50,7 +50,7 @@ describe('in a PyTorchJob, whose controller appends its variables', () => {
 
   test('an entry point gets them only in its arguments', () => {
     const entryPoint = { ...props, command: undefined, args: ['$(PET_NODE_RANK)'] };
-    expect(() => templatesOf(declare({ ...entryPoint, pods }))).toThrow('Write $(PET_NODE_RANK) in the arguments');
+    expect(() => templatesOf(declare({ ...entryPoint, pods }))).toThrow('fix: write $(PET_NODE_RANK) in the arguments');
     expect(templatesOf(declare(entryPoint))[0].spec.containers[0].args).toEqual(entryPoint.args);
   });
 });

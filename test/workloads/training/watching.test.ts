@@ -62,5 +62,5 @@ test('the alerts select the pods of this run, also with the names that controlle
 });
 
 test('the JMX exporter is refused', () => {
-  expect(() => declare({ metrics: Metrics.jmxExporter() })).toThrow('Write metrics: Metrics.ofSystem()');
+  expect(() => declare({ metrics: Metrics.jmxExporter() })).toThrow('fix: metrics: Metrics.ofSystem()');
 });

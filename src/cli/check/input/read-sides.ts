@@ -49,9 +49,8 @@ export function readSides(
     try {
       return withFileCache(() => readBothSides(path, next, options, (file) => join(next, relative(path, file)), scope));
     } catch (error) {
-      throw error instanceof UsageError
-        ? new UsageError(error.message.replaceAll(`${folder}/`, `${previous}:`))
-        : error;
+      if (error instanceof UsageError) error.message = error.message.replaceAll(`${folder}/`, `${previous}:`);
+      throw error;
     }
   });
 }

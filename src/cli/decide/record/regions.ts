@@ -5,7 +5,6 @@
  *     <!-- cdk8s-data end -->
  */
 import { createHash } from 'crypto';
-import { formatMessage } from '../../../core/guarantees/message';
 import { UsageError } from '../../../core/manifests/read/usage-error';
 
 /** A generated part of a record. */
@@ -91,9 +90,7 @@ export function withRegionContents(
 
 /** Throws the error for a record that can't be read. */
 export function refuseRecord(where: string, problem: string, change = UNDO_REMEDY): never {
-  throw new UsageError(
-    formatMessage({ path: where, what: 'record', problem, change: `${change}. No file was changed` }),
-  );
+  throw new UsageError({ path: where, what: 'record', problem, change: `${change}. No file was changed` });
 }
 
 /**

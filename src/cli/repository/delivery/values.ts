@@ -3,7 +3,6 @@
  */
 
 import { readFileSync } from 'fs';
-import { formatMessage } from '../../../core/guarantees/message';
 import { formatObjectName, KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
 import { findEncryptionTool } from '../../../core/manifests/read/encoding';
 import { UsageError } from '../../../core/manifests/read/usage-error';
@@ -72,7 +71,7 @@ function describeType(value: unknown): string {
 }
 
 function valuesError(path: string, got: string, expected: string, change: string): UsageError {
-  return new UsageError(formatMessage({ path, what: 'values', got, expected, change }));
+  return new UsageError({ path, what: 'values', got, expected, change });
 }
 
 export function findValuesError(layers: readonly ParsedValues[]): UsageError | undefined {

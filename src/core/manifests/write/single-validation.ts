@@ -1,5 +1,4 @@
 import { ApiObject, App, Chart, DependencyGraph } from 'cdk8s';
-import type { IValidation } from 'constructs';
 import { withReadCache } from './read-cache';
 
 /*
@@ -19,16 +18,13 @@ interface Internals {
 let finishedChecks: Set<() => void> | undefined;
 
 /**
- * Returns a validation that runs a slow check once in a synthesis, which validates the app twice. The check may only
- * warn, and must not need the objects that other validations add.
+ * Returns a validation that runs a slow check once in a synthesis, which validates the app twice. The check
+ * must not need the objects that other validations add.
  */
-export function oncePerSynthesis(check: () => void): IValidation {
-  return {
-    validate: () => {
-      if (!finishedChecks?.has(check)) check();
-      finishedChecks?.add(check);
-      return [];
-    },
+export function oncePerSynthesis(check: () => void): () => void {
+  return () => {
+    if (!finishedChecks?.has(check)) check();
+    finishedChecks?.add(check);
   };
 }
 

@@ -5,6 +5,7 @@ import { runWithFileEndings } from './file-endings';
 import { isForeignTemplate, runWithoutForeignTemplates } from './foreign-templates';
 import { fasterWriter } from './plain-yaml';
 import { synthWithSingleValidation } from './single-validation';
+import { withDeclaringLines } from '../../guarantees/validation';
 
 /*
  * Controls how strings are written into YAML, for all objects of an app that has a construct of this library.
@@ -168,7 +169,8 @@ function wrapSynthMethod<T>(method: (this: App) => T, writer: typeof Yaml): (thi
   return function () {
     if (!registeredApps.has(this)) return method.call(this);
     try {
-      const synthesize = () => synthWithSingleValidation(this, () => method.call(this));
+      // `addValidation()` does not reach the methods of a second copy of cdk8s
+      const synthesize = () => synthWithSingleValidation(this, () => withDeclaringLines(this, () => method.call(this)));
       return runWithSafeQuoting(() => runWithFileEndings(this, writer, synthesize), writer);
     } finally {
       fasterWriters.delete(writer.stringify);

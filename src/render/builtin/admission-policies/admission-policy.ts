@@ -2,6 +2,7 @@ import { refuse } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
 import { ComponentPlan, WorkloadPlan } from '../../../core/plan';
 import { DRAINING_ANNOTATION } from '../annotations/member-state';
+import { describeVersionGap, hasKubernetes } from '../../../core/platform/kubernetes-version';
 
 /*
  * Common parts of all ValidatingAdmissionPolicies.
@@ -63,12 +64,13 @@ export function checkPolicyVersion(
   guarded: ComponentPlan[],
   guard: GuardDescription,
 ): void {
-  if (site.kubernetesMinor >= MINOR_WITH_ADMISSION_POLICIES) return;
+  if (hasKubernetes(site, MINOR_WITH_ADMISSION_POLICIES)) return;
+  const { got, change } = describeVersionGap(site.kubernetesMinor);
   refuse({
     path,
     what: `guard of ${guard.what} of ${guarded.map(({ name }) => name).join(' and ')}`,
-    got: `Kubernetes 1.${site.kubernetesMinor}`,
+    got,
     expected: `1.${MINOR_WITH_ADMISSION_POLICIES} or later, which has ValidatingAdmissionPolicy in ${ADMISSION_API}`,
-    change: `set the platform's kubernetesVersion if the cluster has 1.${MINOR_WITH_ADMISSION_POLICIES} or later, or remove ${guard.prop}, and ${guard.alternative}`,
+    change: `${change}, or remove ${guard.prop}, and ${guard.alternative}`,
   });
 }

@@ -9,6 +9,7 @@ import { byteQuantity, cpuQuantity } from '../quantity';
 import { apiAccessMount, apiCaMount, apiVariables } from '../rbac/api-access';
 import { plainScriptText } from '../script-text';
 import { durableVolumes, temporaryMount, volumeMount } from '../volumes/volumes';
+import { hasKubernetes } from '../../../core/platform/kubernetes-version';
 
 /** The label that Kubernetes copies from the node to the pod. Other labels must be read from the node. */
 const ZONE_LABEL = 'topology.kubernetes.io/zone';
@@ -54,8 +55,8 @@ function needsZone(component: ComponentPlan): boolean {
 }
 
 /** Whether pods have a label with their zone. Otherwise it must be read from the node. */
-export function podsHaveZoneLabel({ kubernetesMinor, zoneLabel }: SitePlan): boolean {
-  return kubernetesMinor >= MINOR_WITH_ZONE_ON_POD && zoneLabel === ZONE_LABEL;
+export function podsHaveZoneLabel(site: SitePlan): boolean {
+  return hasKubernetes(site, MINOR_WITH_ZONE_ON_POD) && site.zoneLabel === ZONE_LABEL;
 }
 
 /** Whether the init container must read the zone from the node. */

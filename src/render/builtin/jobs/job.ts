@@ -13,6 +13,7 @@ import { objectMetadata } from '../manifest';
 import { podOwnerName, partName } from '../names';
 import { podTemplate } from '../pods/pod';
 import { durableVolumes } from '../volumes/volumes';
+import { describeVersionGap, hasKubernetes } from '../../../core/platform/kubernetes-version';
 
 /** The default of Kubernetes for `backoffLimit`. */
 const DEFAULT_BACKOFF_LIMIT = 6;
@@ -101,13 +102,14 @@ export function failurePolicy(
 
 function successPolicy(path: string, plan: WorkloadPlan, component: ComponentPlan): k8s.SuccessPolicy | undefined {
   if (component.job?.successPolicy !== SuccessPolicy.FIRST) return undefined;
-  if (plan.site.kubernetesMinor < MINOR_WITH_SUCCESS_POLICY) {
+  if (!hasKubernetes(plan.site, MINOR_WITH_SUCCESS_POLICY)) {
+    const { got, change } = describeVersionGap(plan.site.kubernetesMinor);
     refuse({
       path,
       what: `job.successPolicy of ${component.name}`,
-      got: `${SuccessPolicy.FIRST} on Kubernetes 1.${plan.site.kubernetesMinor}`,
+      got: `${SuccessPolicy.FIRST} with ${got}`,
       expected: `Kubernetes 1.${MINOR_WITH_SUCCESS_POLICY} or later, which can stop a Job when index 0 is done`,
-      change: `declare the platform's version, upgrade it, or wait for ${SuccessPolicy.ALL}`,
+      change: `${change}, or wait for ${SuccessPolicy.ALL}`,
     });
   }
   return { rules: [{ succeededIndexes: '0' }] };

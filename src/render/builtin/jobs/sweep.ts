@@ -1,6 +1,7 @@
 import { refuse } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
 import { SweepPlan, WorkloadPlan } from '../../../core/plan';
+import { describeVersionGap, hasKubernetes } from '../../../core/platform/kubernetes-version';
 
 /** Since this version, a Job can count failures for each index (KEP-3850, beta and enabled by default in 1.29). */
 export const MINOR_WITH_LIMIT_PER_INDEX = 29;
@@ -51,12 +52,12 @@ export function sweepFields(
   sweep: SweepPlan,
   { backoffLimit, podFailurePolicy }: FailureFields,
 ): Partial<k8s.JobSpec> {
-  if (site.kubernetesMinor < MINOR_WITH_LIMIT_PER_INDEX) {
+  if (!hasKubernetes(site, MINOR_WITH_LIMIT_PER_INDEX)) {
     refuse({
       path,
       what: 'sweep',
-      problem: `Kubernetes 1.${site.kubernetesMinor} can't count the failures of each trial separately`,
-      change: `declare a platform with kubernetesVersion '1.${MINOR_WITH_LIMIT_PER_INDEX}' or later`,
+      expected: `1.${MINOR_WITH_LIMIT_PER_INDEX} or later, which counts the failures of each trial separately`,
+      ...describeVersionGap(site.kubernetesMinor),
     });
   }
   const bytes = Buffer.byteLength(sweepVariables(sweep).RUN_TRIALS ?? '');

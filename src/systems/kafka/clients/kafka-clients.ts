@@ -20,6 +20,7 @@ import { Connection } from '../../../workloads/cluster/clients/grant-values';
 import { ClusterName, crossNamespaceName } from '../../../workloads/cluster/clients/secret-copies';
 import { declaredContents } from '../../../workloads/cluster/declared-contents';
 import { isSameServer } from '../../../workloads/cluster/existing/same-server';
+import { addValidation } from '../../../core/guarantees/validation';
 
 /**
  * The facts about a cluster that its clients need. For an existing cluster they come from the props, and are not
@@ -62,7 +63,7 @@ export class KafkaClients {
     public readonly facts: KafkaFacts,
   ) {
     clustersOfApp(cluster.node.root).push(this);
-    cluster.node.addValidation({ validate: () => this.validateAcls() });
+    addValidation(cluster, () => this.checkAcls());
   }
 
   /** The topics, in the order of their declaration. */
@@ -233,7 +234,7 @@ export class KafkaClients {
   }
 
   /** Refuses ACLs that cover the groups, topics or transactions of another client. */
-  private validateAcls(): string[] {
+  private checkAcls(): void {
     const { node } = this.cluster;
     const host = this.asGroupHost();
     checkDerivedGroups(
@@ -245,7 +246,6 @@ export class KafkaClients {
       checkInternalPrefixes(host.clients, [...this.topics.keys()]);
       checkTransactionalIds(node.path, host.users, host.clients);
     }
-    return [];
   }
 
   /** Compares the topics and consumers with those of earlier constructs, so that one construct accepts a risk. */

@@ -51,9 +51,11 @@ const warnedApps = new WeakSet<IConstruct>();
 function warnOfTrial({ node: { root, path } }: Construct): void {
   if (warnedApps.has(root)) return;
   warnedApps.add(root);
-  warn(
-    'confluent/trial-licence',
-    `${path}: operator: Confluent for Kubernetes needs a commercial licence after 30 days (${LATEST_DOCS}/co-license.md). ` +
-      'If you have one, write licenseSecret in ConfluentOperator, or globalLicense: true in ConfluentOperator.existing().',
-  );
+  warn('confluent/trial-licence', {
+    path,
+    what: 'operator',
+    problem: `Confluent for Kubernetes needs a commercial licence after 30 days (${LATEST_DOCS}/co-license.md)`,
+    change:
+      'write licenseSecret in ConfluentOperator if you have one, or globalLicense: true in ConfluentOperator.existing()',
+  });
 }

@@ -47,6 +47,7 @@ import { IKafkaCluster } from '../kafka-interface';
 import { KafkaUser } from '../kafka-user';
 import { connectPodLabels, strimziConnectRenderer } from '../strimzi/connect/renderer';
 import { STRIMZI } from '../strimzi/release';
+import { addValidation } from '../../../core/guarantees/validation';
 
 const CONNECTOR_NAME = /^[a-z0-9]([-a-z0-9]{0,38}[a-z0-9])?$/;
 
@@ -150,7 +151,10 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
       allowEgress: (addresses) => allowEgress(this, plan, this.podLabels, addresses),
     };
     this.connectorsContext.allowEgress(request.plugins.map(({ url }) => url));
-    this.node.addValidation(oncePerSynthesis(() => this.checkGrants(grantee.containers()[0])));
+    addValidation(
+      this,
+      oncePerSynthesis(() => this.checkGrants(grantee.containers()[0])),
+    );
   }
 
   /** The plan of the workers as plain data. Its contents are the connectors. @internal */

@@ -4,7 +4,7 @@ import { Construct, IConstruct } from 'constructs';
 import { ExistingKafkaProps } from './existing-options';
 import { KafkaLoginMethod } from './kafka-login-method';
 import { syncTask } from './sync-task';
-import { refuse, formatProblemAndFix } from '../../../core/guarantees/message';
+import { refuse, formatMessage } from '../../../core/guarantees/message';
 import { Credentials } from '../../../core/plan';
 import { imageName, IMAGES } from '../../../core/props/known-images';
 import { propertiesFile } from '../../../core/props/properties-file';
@@ -31,6 +31,7 @@ import { checkTopic, KafkaGrantOptions, KafkaTopic, KafkaTopicOptions } from '..
 import { KafkaUser, KafkaUserOptions } from '../kafka-user';
 import { KafkaVersion } from '../kafka-version';
 import { checkBrokerSetting } from '../settings/known-settings';
+import { addValidation } from '../../../core/guarantees/validation';
 
 /**
  * A cluster that the program does not declare. No provider lets clients create users, so each user stands for a login
@@ -97,7 +98,7 @@ export class ExistingKafka extends ExistingCluster implements IKafkaCluster {
       connectionOf: (user) => this.connectionOf(user?._credentials ?? this.defaultLogin),
     });
     if (props.admin) this.addSyncTask(props.admin, image);
-    this.node.addValidation({ validate: () => this.validateAdoptedTopics() });
+    addValidation(this, () => this.validateAdoptedTopics());
   }
 
   public addTopic(name: string, options: KafkaTopicOptions): KafkaTopic {
@@ -220,15 +221,19 @@ export class ExistingKafka extends ExistingCluster implements IKafkaCluster {
     );
   }
 
-  /**
-   * Returns an error for each adopted topic that is not declared. The errors omit the construct's path, which cdk8s
-   * adds.
-   */
+  /** Returns an error for each adopted topic that is not declared. */
   private validateAdoptedTopics(): string[] {
     const change = 'call addTopic() for it, or remove it';
     return [...this.adoptedTopics]
       .filter((name) => !this._clients.findTopic(name))
-      .map((name) => `adoptTopics: ${formatProblemAndFix({ problem: `the topic '${name}' is not declared`, change })}`);
+      .map((name) =>
+        formatMessage({
+          path: this.node.path,
+          what: 'adoptTopics',
+          problem: `the topic '${name}' is not declared`,
+          change,
+        }),
+      );
   }
 }
 

@@ -115,7 +115,7 @@ export class StrimziOperator extends Construct implements IClusterOperator {
   }
 
   /** @internal */
-  public _checkKubernetes(path: string, minor: number): void {
+  public _checkKubernetes(path: string, minor?: number): void {
     checkKubernetes(path, minor, this.installation.instance);
   }
 

@@ -1,7 +1,7 @@
 import { SCHEDULED_BACKUPS } from './backup-schedule';
 import { FREE_FIELDS } from './free-fields';
 import { OPERATIONS } from './operations';
-import { patchedWalVolumeValidation } from './patched-wal-volume';
+import { warnOfPatchedWalVolume } from './patched-wal-volume';
 import { archiveFolder } from '../backups/backups';
 import { backupObjects } from './render/backups';
 import { clusterResource } from './render/cluster';
@@ -21,6 +21,7 @@ import { retainsData, withPruneProtection } from '../../../operators/custom-reso
 import { registerManagingOperator } from '../../../operators/install/operator-conflicts';
 import { IInstalledOperator } from '../../../render/operator/installed-operator';
 import { Renderer } from '../../../render/renderer';
+import { addValidation } from '../../../core/guarantees/validation';
 
 /** Returns the renderer for clusters on a version of CloudNativePG. `path`: the cluster's path, for messages. */
 export function cloudNativePgRenderer(path: string, operator: IInstalledOperator, lacksPlugin: boolean): Renderer {
@@ -75,11 +76,11 @@ export function cloudNativePgRenderer(path: string, operator: IInstalledOperator
         ...monitoringObjects(plan),
         ...queryObjects(plan),
       ]);
-      scope.node.addValidation(patchedWalVolumeValidation(path, plan, () => workload.patchedObjects));
+      addValidation(scope, () => warnOfPatchedWalVolume(path, plan, workload.patchedObjects));
       const [server, pooler] = plan.components;
       if (pooler) {
         const check = () => checkPoolSizes(path, { server, pooler, principals: workload.principals });
-        scope.node.addValidation(oncePerSynthesis(check));
+        addValidation(scope, oncePerSynthesis(check));
       }
       return workload;
     },

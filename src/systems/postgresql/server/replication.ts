@@ -15,9 +15,13 @@ import { PostgresOptions } from '../postgres-options';
 
 const SURVIVES_NONE_CODE = 'guarantees: { survives: Failure.NONE }';
 
+function operatorCode({ namespaceName }: PlanRequest): string {
+  return `operator: CloudNativePg.existing({ version: '1.30.2', watches: ['${namespaceName}'] })`;
+}
+
 /** Returns the hint that adds the operator. */
-export function suggestOperator({ namespaceName }: PlanRequest): Fix {
-  return fix`add operator: CloudNativePg.existing({ version: '1.30.2', watches: ['${namespaceName}'] })`;
+export function suggestOperator(request: PlanRequest): Fix {
+  return fix`write ${operatorCode(request)}`;
 }
 
 /** Returns the edit that adds the operator, which several instances need, for the errors of rules. */
@@ -31,7 +35,7 @@ export function operatorEdits(current: PlanRequest): PropEdits<RequestWithOption
 
 /** Returns the edit to a second pod of the pooler, for the errors of rules. */
 export function poolerEdits({ pooler }: PostgresOptions): PropEdits<RequestWithOptions<PostgresOptions>> {
-  const second = optionEdit<PostgresOptions>(fix`write pooler.replicas: 2`, () => ({
+  const second = optionEdit<PostgresOptions>(fix`write pooler: { replicas: 2 }`, () => ({
     pooler: { ...pooler, replicas: 2 },
   }));
   return { rules: [Rule.AVAILABILITY_SINGLE_POINT], edits: pooler ? [second] : [] };
@@ -58,7 +62,7 @@ export function checkReplication(request: PlanRequest): void {
       path,
       what: 'replicas',
       problem: `${replicas} instances need an operator, because ${because}`,
-      change: `${addOperator}, or write replicas: 1 and ${SURVIVES_NONE_CODE}`,
+      change: `${addOperator}, or write replicas: 1, ${SURVIVES_NONE_CODE}`,
     });
   }
   if (operatorName === undefined && guarantees.survives !== Failure.NONE) {
@@ -66,7 +70,7 @@ export function checkReplication(request: PlanRequest): void {
       path,
       what: 'guarantees.survives',
       problem: `${formatEnumConstant('Failure', guarantees.survives)}${guarantees.survives === Failure.NODE ? ', the default,' : ''} needs an operator, because ${because}`,
-      change: `write replicas: 3 and ${addOperator}, or write ${SURVIVES_NONE_CODE}`,
+      change: `write replicas: 3, ${operatorCode(request)}, or write ${SURVIVES_NONE_CODE}`,
     });
   }
   if (replicas === 2 && guarantees.keepsAcknowledgedWrites) {

@@ -1,9 +1,10 @@
 import { Construct } from 'constructs';
 import type { PostgresSite } from './postgres-sites';
-import { refuse, formatProblemAndFix } from '../../../core/guarantees/message';
+import { refuse, formatMessage } from '../../../core/guarantees/message';
 import { WorkloadPlan } from '../../../core/plan';
 import { majorOf } from '../../../core/props/version';
 import { parseImageVariant } from '../server/images';
+import { addValidation } from '../../../core/guarantees/validation';
 
 /** The `PostgresCluster` of a site. */
 interface SiteCluster {
@@ -47,18 +48,20 @@ export class SiteClusters {
     const other = this.bySite.get(site._otherSite.name);
     if (other) checkCompatibleServers(cluster, other);
     this.bySite.set(site.name, cluster);
-    scope.node.addValidation({ validate: () => this.validateAgainstOtherSite(cluster) });
+    addValidation(scope, () => this.validateAgainstOtherSite(scope.node.path, cluster));
   }
 
-  private validateAgainstOtherSite({ site, describeDeclarations }: SiteCluster): string[] {
+  private validateAgainstOtherSite(path: string, { site, describeDeclarations }: SiteCluster): string[] {
     const { name } = site._otherSite;
     const other = this.bySite.get(name);
     if (!other) {
       return [
-        `site: ${formatProblemAndFix({
+        formatMessage({
+          path,
+          what: 'site',
           problem: `no cluster has the site ${name} of the same PostgresSites, so the program could have two primaries or none`,
           change: 'create PostgresSites once, and declare the clusters of both sites before you synthesize either app',
-        })}`,
+        }),
       ];
     }
     const otherDeclarations = new Set(other.describeDeclarations());
@@ -66,11 +69,13 @@ export class SiteClusters {
     return missing.length === 0
       ? []
       : [
-          `site: ${formatProblemAndFix({
+          formatMessage({
+            path,
+            what: 'site',
             problem: `${name} lacks ${missing.join(', ')}, so clients would fail after a promotion`,
             change:
               'declare databases, users and grants in one function for both sites; use addUser() and allowRead() or allowReadWrite() for a client that runs at only one',
-          })}`,
+          }),
         ];
   }
 }

@@ -2,12 +2,13 @@ import { Construct } from 'constructs';
 import { addPublicRootsContainer } from './ca-bundle';
 import { ClientSecrets } from './credentials';
 import { PasswordGrantOptions } from './grant-options';
-import { refuse, formatProblemAndFix } from '../../../core/guarantees/message';
+import { refuse, formatMessage } from '../../../core/guarantees/message';
 import { memoize } from '../../../core/manifests/lookups';
 import { BorrowedFilePlan, SecretMountPlan } from '../../../core/plan';
 import { CA_KEY, publicRootsFile } from '../../../render/builtin/init-containers/ca-bundle';
 import { chooseContainers } from '../../grantees/containers';
 import { GrantedFolder, Grantee, GranteeContainer } from '../../grantees/grantee';
+import { addValidation } from '../../../core/guarantees/validation';
 
 /** The objects with the files of one user. */
 export interface ClientFiles extends ClientSecrets {
@@ -71,7 +72,7 @@ export class ClientMounts {
     this.path = `/etc/${system}/${clusterName}`;
     this.caFile = `${this.path}/trust/${CA_KEY}`;
     this.volumeName = `${system}-${clusterName}`;
-    scope.node.addValidation({ validate: () => this.lateContainerErrors() });
+    addValidation(scope, () => this.lateContainerErrors(scope.node.path));
   }
 
   /**
@@ -122,19 +123,21 @@ export class ClientMounts {
     }));
   }
 
-  /** Errors for containers that were added after the grant: they have no credentials. cdk8s adds the path. */
-  private lateContainerErrors(): string[] {
+  /** Errors for containers that were added after the grant: they have no credentials. */
+  private lateContainerErrors(path: string): string[] {
     return [...this.grantedAsWhole].flatMap((grantee) => {
       const containers = grantee.containers().filter(({ longRunning }) => longRunning);
       const granted = containers.filter((container) => this.mounted.has(container));
       return granted.length === 0 || granted.length === containers.length
         ? []
         : [
-            `grant(${grantee.construct.node.path}): ${formatProblemAndFix({
+            formatMessage({
+              path,
+              what: `grant(${grantee.construct.node.path})`,
               got: `${containers.length} containers, but only ${granted.length} at the time of the grant`,
               expected: 'all containers before the grant, which mounts the credentials into existing containers',
               change: 'call addContainer() first',
-            })}`,
+            }),
           ];
     });
   }

@@ -24,6 +24,7 @@ import { Grantee } from '../../grantees/grantee';
 import { resolveGrantees } from '../../grantees/grantees';
 import { UserRight, userRights } from '../cluster-rights';
 import { declaredContents } from '../declared-contents';
+import { addValidation } from '../../../core/guarantees/validation';
 
 interface CredentialIssuer {
   addCertificate(plan: CertificatePlan): void;
@@ -76,11 +77,14 @@ export class ClusterUsers<User extends ClientUser> {
     this.connectionSecrets = new ConnectionSecrets(context, protocol.addSecretsTask);
     this.grantValues = new GrantValues(cluster, this.clients, this.connectionSecrets, context.scriptImage);
     context.addRights(() => userRights(protocol, this.all, this.clients.workloadsByUser));
-    cluster.node.addValidation(oncePerSynthesis(() => this.checkNobodyGetsMore()));
+    addValidation(
+      cluster,
+      oncePerSynthesis(() => this.checkNobodyGetsMore()),
+    );
     const { system, namespaceName, findAdminLogin: admin } = context;
     if (admin) {
       const logins = { path: cluster.node.path, system, namespaceName, admin, users: () => this.grantedUsers() };
-      cluster.node.addValidation(oncePerSynthesis(recordExistingLogins(cluster, logins)));
+      addValidation(cluster, oncePerSynthesis(recordExistingLogins(cluster, logins)));
     }
   }
 

@@ -6,7 +6,7 @@ import { findDisabledTls } from './disabled-tls';
 import type { GrantRecorder } from './grant-recorder';
 import { checkKeptUserName, checkKeptVariables, ContainerVariables } from './kept-variables';
 import { TlsRequirement } from './tls-requirement';
-import { Problem, createWarnOnce } from '../../../core/guarantees/message';
+import { Problem, warn } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
 import { groupByKeys, memoize } from '../../../core/manifests/lookups';
 import { selectsLabels } from '../../../core/manifests/node-selection';
@@ -17,6 +17,7 @@ import { GrantedValue, Grantee, GranteeContainer } from '../../grantees/grantee'
 import { belongsToLibrary, isHelmTest } from '../../grantees/grantees';
 import { toKubeLabelSelector } from '../../grantees/label-selector';
 import { KINDS_WITHOUT_PODS, objectNamespace } from '../../grantees/pod-templates';
+import { addValidation } from '../../../core/guarantees/validation';
 
 /*
  * A chart gives the same values to all its containers, but a grant reaches only the chosen ones. The others would fail
@@ -195,18 +196,17 @@ export class GrantRecord implements GrantRecorder {
 /** The records of an app's clusters. One validation checks them all, so that each object is written once for it. */
 const grantRecordsOfApp = memoize<GrantRecord[], IConstruct>((root) => {
   const records: GrantRecord[] = [];
-  const warnOnce = createWarnOnce();
   const checkClients = () => {
     const clients = findClientPods(root, records);
     const podsByPath = groupByKeys([...new Set(clients.map(({ pods }) => pods))], ({ object }) => [object.node.path]);
     for (const record of records) record.checkVariables(({ node }) => podsByPath.get(node.path) ?? []);
     for (const { record, pods } of clients) {
       const missing = record.findMissingGrant(pods);
-      if (missing) warnOnce('grant/missing', missing);
-      for (const problem of record.findClientsWithoutTls(pods)) warnOnce('grant/tls-disabled', problem);
+      if (missing) warn('grant/missing', missing);
+      for (const problem of record.findClientsWithoutTls(pods)) warn('grant/tls-disabled', problem);
     }
   };
-  root.node.addValidation(oncePerSynthesis(checkClients));
+  addValidation(root, oncePerSynthesis(checkClients));
   return records;
 });
 

@@ -1,10 +1,11 @@
 import { ApiObject } from 'cdk8s';
 import { IConstruct } from 'constructs';
 import { ClusterName } from './secret-copies';
-import { refuse, formatProblemAndFix } from '../../../core/guarantees/message';
+import { refuse, formatMessage } from '../../../core/guarantees/message';
 import { requireChartNamespace } from '../../../core/props/construct';
 import { secretRegister } from '../../../render/secret-register';
 import { CallSite } from '../../grantees/grantees';
+import { addValidation } from '../../../core/guarantees/validation';
 
 /*
  * The External Secrets Operator removes all other keys from a Secret that it writes. So a Secret that is a copy can't
@@ -25,7 +26,7 @@ export function checkSecretWriter(call: CallSite, cluster: IConstruct & ClusterN
   const firstWriter = secretRegister(cluster).firstGrantor(secret);
   if (firstWriter === undefined) {
     if (cluster.namespaceName !== secret.namespaceName) {
-      cluster.node.addValidation({ validate: () => validateSecretIsUndeclared(call, cluster.node.root, secret) });
+      addValidation(cluster, () => validateSecretIsUndeclared(call, cluster.node.root, secret));
     }
   } else if (requireChartNamespace(firstWriter) !== cluster.namespaceName) {
     refuse({
@@ -36,17 +37,16 @@ export function checkSecretWriter(call: CallSite, cluster: IConstruct & ClusterN
   }
 }
 
-function validateSecretIsUndeclared(
-  { what }: CallSite,
-  app: IConstruct,
-  { name, namespaceName }: NamedSecret,
-): string[] {
+function validateSecretIsUndeclared(call: CallSite, app: IConstruct, { name, namespaceName }: NamedSecret): string[] {
   return app.node
     .findAll()
     .filter(ApiObject.isApiObject)
     .filter((object) => object.kind === 'Secret' && object.name === name && object.metadata.namespace === namespaceName)
-    .map(
-      ({ node }) =>
-        `${what}: ${formatProblemAndFix({ problem: `${node.path} declares the Secret ${name} too, and ${COPY_REPLACES_KEYS}`, change: 'use another secret.name in this grant' })}`,
+    .map(({ node }) =>
+      formatMessage({
+        ...call,
+        problem: `${node.path} declares the Secret ${name} too, and ${COPY_REPLACES_KEYS}`,
+        change: 'use another secret.name in this grant',
+      }),
     );
 }

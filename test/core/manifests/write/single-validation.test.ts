@@ -1,6 +1,7 @@
 import { ApiObject, App, Chart, Testing } from 'cdk8s';
 import { Construct } from 'constructs';
 import * as fc from 'fast-check';
+import { addValidation } from '../../../../src/core/guarantees/validation';
 import { oncePerSynthesis, synthWithSingleValidation } from '../../../../src/core/manifests/write/single-validation';
 import { enableSafeYamlQuoting } from '../../../../src/core/manifests/write/yaml-quoting';
 
@@ -69,7 +70,7 @@ test('a slow check runs once in each synthesis, and at each validation outside o
   enableSafeYamlQuoting(app);
   configMap(new Chart(app, 'chart'), 'settings');
   const check = jest.fn();
-  app.node.addValidation(oncePerSynthesis(check));
+  addValidation(app, oncePerSynthesis(check));
 
   app.synth();
   expect(check).toHaveBeenCalledTimes(1);

@@ -57,7 +57,7 @@ test('is refused for API servers without admission policies', () => {
   const old = { ...kafka().site, kubernetesMinor: 29 };
   expect(() => render(guarded(kafka(), { site: old }))).toThrow(
     'chart: guard of scale-in of controller and broker: got Kubernetes 1.29, expected 1.30 or later, which has ValidatingAdmissionPolicy in ' +
-      "admissionregistration.k8s.io/v1. Set the platform's kubernetesVersion if the cluster has 1.30 or later, or remove guards.scaleIn, and run cdk8s-data check",
+      "admissionregistration.k8s.io/v1\n  fix: kubernetesVersion: '1.34' in the platform, with the version of the cluster\n  or:  remove guards.scaleIn, and run cdk8s-data check",
   );
   expect(render(guarded(kafka(), { site: { ...old, kubernetesMinor: 30 } })).policies).toHaveLength(2);
 });

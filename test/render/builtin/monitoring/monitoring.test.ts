@@ -153,7 +153,7 @@ describe('a file from another image', () => {
     const plan = watched();
     const components = [{ ...plan.components[0], pod: { sidecars: [{ name: 'exporter', image: 'x' }] } }];
     expect(() => render({ ...plan, components })).toThrow(
-      'chart: sidecar of node: got "exporter", expected a name other than node, prepare, exporter. Rename it',
+      'chart: sidecar of node: got "exporter", expected a name other than node, prepare, exporter\n  fix: rename it',
     );
   });
 });

@@ -25,12 +25,12 @@ test.each<[string, Partial<CassandraClusterProps>, RegExp, string[]?]>([
   [
     'backups without the operator',
     { operator: undefined, backup: { store: STORE } },
-    /backup: .*need a controller.*operator: K8ssandraOperator/,
+    /backup: .*need a controller(.|\n )*operator: K8ssandraOperator/,
   ],
   [
     'a restore without the operator',
     { operator: undefined, restore: { store: STORE, clusterName: 'old' } },
-    /or remove restore/,
+    /or: {2}remove restore/,
   ],
   [
     'an operator of another system',
@@ -40,7 +40,7 @@ test.each<[string, Partial<CassandraClusterProps>, RegExp, string[]?]>([
   [
     'a name that is too long for the StatefulSets',
     { clusterName: 'profiles-of-customers' },
-    /name of the Service.*Shorten "profiles-of-customers" to 19 characters/,
+    /name of the Service.*\n {2}fix: shorten "profiles-of-customers" to 19 characters/,
   ],
   ['a zone that is no valid name', {}, /the zone 'Zone_A'/, ['Zone_A', ...ZONES.slice(1)]],
   ['the official image', { image: 'docker.io/library/cassandra:5.0.9' }, /lacks the management API/],
@@ -74,7 +74,7 @@ test.each<[string, Partial<CassandraClusterProps>, RegExp, string[]?]>([
     },
     /which the operator can't set/,
   ],
-  ['a path with a slash', compatible({ path: 'a/b' }), /write path: 'a-b'/i],
+  ['a path with a slash', compatible({ path: 'a/b' }), /(fix|or): +path: 'a-b'/i],
   ['a Secret of keys with a dot', compatible({ secretName: 'store.keys' }), /no dot/],
   [
     'a restore from another store',

@@ -114,7 +114,7 @@ test("with backups, the webhook mounts the check of the folder's owner where Med
 
 test('a CA in a Secret that the webhook can not mount is refused', () => {
   expect(() => declare({ backup: { store: privateStore({ caSecretName: 'ca.example.com' }) } }).objects()).toThrow(
-    'Put the CA into a Secret with another name',
+    'fix: put the CA into a Secret with another name',
   );
 });
 

@@ -62,14 +62,14 @@ test('two pods elect a leader, and the default settings of the chart are kept', 
 
 test('a keystore password without a webhook is refused', () => {
   expect(() => asked({ webhook: false, keystoreSecret: 'keystore' })).toThrow(
-    "operators/flink: keystoreSecret: got 'keystore' with webhook: false, expected no value, because the keystore is for the certificate of the webhook. Remove one of them",
+    "operators/flink: keystoreSecret: got 'keystore' with webhook: false, expected no value, because the keystore is for the certificate of the webhook\n  fix: remove one of them",
   );
 });
 
 test('a vendored release is refused, because the project publishes no manifests', () => {
   expect(() => new FlinkOperator(operators('flink-operator'), 'flink', { version: '1.15.0' })).toThrow(
-    'operators/flink: install: got OperatorInstall.vendored(), expected OperatorInstall.argoCd() or OperatorInstall.flux(), because the manifests of FlinkOperator are not published as a file. ' +
-      'Write install: OperatorInstall.argoCd() or install: OperatorInstall.flux()',
+    'operators/flink: install: got OperatorInstall.vendored(), expected OperatorInstall.argoCd() or OperatorInstall.flux(), because the manifests of FlinkOperator are not published as a file\n  ' +
+      'fix: install: OperatorInstall.argoCd() or install: OperatorInstall.flux()',
   );
 });
 
@@ -85,6 +85,6 @@ test('an existing operator has its default namespace and checks the watched name
     'a/fraud: operator: got FlinkOperator in flink-operator, which watches streams, expected an operator that watches shop',
   );
   expect(() => FlinkOperator.existing({ version: '1.10.0' })).toThrow(
-    "FlinkOperator.existing: version: got '1.10.0', expected 1.15.0 or later. Upgrade the operator first, for example to 1.15.0",
+    "FlinkOperator.existing: version: got '1.10.0', expected 1.15.0 or later\n  fix: upgrade the operator first, for example to 1.15.0",
   );
 });

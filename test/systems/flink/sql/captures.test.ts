@@ -70,7 +70,7 @@ test.each<[string, Sums, string]>([
     "'value.debezium-json.schema-include' = 'false'",
   ],
 ])('a table over JSON %s schemas needs the fitting option', (word, change, option) => {
-  expect(() => sums(change)).toThrow(new RegExp(`JSON ${word} schemas.*Write ${option}`));
+  expect(() => sums(change)).toThrow(new RegExp(`JSON ${word} schemas.*\n  fix: write ${option}`));
   const { options = "'format' = 'debezium-json'" } = change;
   expect(sums({ ...change, options: `${options}, ${option}` }).config).toContain(DEDUPLICATES);
 });

@@ -44,7 +44,9 @@ test.each([
   const { leader, warnings } = synthSql({ statements }, WRITES);
   expect(leader.command).toEqual(synthSql({ statements }).leader.command);
   expect(variableOf(leader, 'DATABASE_LOGINS')).toBeUndefined();
-  expect(warnings).toEqual([expect.stringMatching(/can't read the login of db\/shop.*Write LIKE `db\/shop`/)]);
+  expect(warnings).toEqual([
+    expect.stringMatching(/can't read the login of db\/shop.*\n {2}fix: write LIKE `db\/shop`/),
+  ]);
 });
 
 test('a function may use a database that no table uses', () => {
@@ -62,8 +64,8 @@ test('a sink in a database that is only read is refused, and a table that nothin
 });
 
 test.each<[string, string, Props, string]>([
-  ['a database that is not declared', UPSERTS, () => ({}), 'Add it to reads or writes'],
-  ['a misspelled database', table('`db/shoop`'), WRITES, 'or write one of `events/orders`, `db/shop`'],
+  ['a database that is not declared', UPSERTS, () => ({}), 'fix: add it to reads or writes'],
+  ['a misspelled database', table('`db/shoop`'), WRITES, 'or:  write one of `events/orders`, `db/shop`'],
   [
     'a grant without credentials',
     UPSERTS,
@@ -74,7 +76,7 @@ test.each<[string, string, Props, string]>([
     'a transactional sink',
     UPSERTS,
     ({ shop }) => ({ writes: [Sink.transactional(shop)] }),
-    'a JDBC table commits its rows before the checkpoint. Write Sink.idempotent()',
+    'a JDBC table commits its rows before the checkpoint\n  fix: Sink.idempotent()',
   ],
   [
     'an idempotent sink without a key',
@@ -140,7 +142,7 @@ describe('a JDBC table', () => {
     'INSERT INTO a SELECT * FROM b WHERE id IN (SELECT id FROM totals)',
     'CREATE VIEW v AS SELECT * FROM totals; INSERT INTO a SELECT * FROM v',
   ])('is refused as a source, because a restart loses its rows: %s', (query) => {
-    expectAcceptableError((risks) => synth(query, risks), /the JDBC table totals is a source.*FOR SYSTEM_TIME/);
+    expectAcceptableError((risks) => synth(query, risks), /the JDBC table totals is a source(.|\n )*FOR SYSTEM_TIME/);
   });
 
   test.each([

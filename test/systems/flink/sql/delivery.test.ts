@@ -44,7 +44,7 @@ test.each<[Delivery | undefined, 'source' | 'a', string, string]>([
   [undefined, 'a', 'sink.delivery-guarantee', 'none'],
 ])("with %s, the table %s can't have '%s' = '%s'", (delivery, name, key, value) => {
   expect(() => copy(delivery, { [name]: `'${key}' = '${value}'` })).toThrow(
-    new RegExp(`the table ${name} .*Remove '${key}'`),
+    new RegExp(`the table ${name} .*\n  fix: remove '${key}'`),
   );
   expect(() => copy(delivery, {})).not.toThrow();
 });
@@ -63,27 +63,31 @@ test('a table that takes its connection from another topic must write in transac
       writes: [events.addTopic('alerts', { partitions: 1 })],
       guarantees: { delivery: EXACTLY_ONCE },
     }));
-  expect(declare).toThrow(/events\/alerts is declared to be written in transactions. Write LIKE `events\/alerts`/);
+  expect(declare).toThrow(
+    /events\/alerts is declared to be written in transactions\n {2}fix: write LIKE `events\/alerts`/,
+  );
 });
 
 test('a job without state has no file sink, however the store is declared', () => {
   const statements = "CREATE TABLE a (id INT) WITH ('format' = 'json') LIKE `s3://lake`; INSERT INTO a VALUES (1);";
   const writes = [Sink.atLeastOnce(ObjectStore.s3({ bucket: 'lake' }))];
   expect(() => synthSql({ statements }, () => ({ writes, state: undefined, release: undefined }))).toThrow(
-    /without state the table a loses records. Write state and release/,
+    /without state the table a loses records\n {2}fix: write state and release/,
   );
   expect(() => synthSql({ statements }, () => ({ writes }))).not.toThrow();
 });
 
 test('an idempotent sink needs records with keys', () => {
-  expect(() => copy(EXACTLY_ONCE, {}, Sink.idempotent)).toThrow(/appends records without keys.*'upsert-kafka'/);
+  expect(() => copy(EXACTLY_ONCE, {}, Sink.idempotent)).toThrow(/appends records without keys(.|\n )*'upsert-kafka'/);
   for (const a of ["'connector' = 'upsert-kafka'", "'key.fields' = 'id'"]) {
     expect(() => copy(EXACTLY_ONCE, { a }, Sink.idempotent)).not.toThrow();
   }
 });
 
 test('two tables that inherit one prefix for transactions are refused, and the fix is accepted', () => {
-  const [, b] = /the same prefix.* Write (.*) in the table b/.exec(errorOf(() => copy(EXACTLY_ONCE, { b: '' })))!;
+  const [, b] = /the same prefix.*\n {2}fix: write (.*) in the table b/.exec(
+    errorOf(() => copy(EXACTLY_ONCE, { b: '' })),
+  )!;
   expect(b).toContain("= 'fraud-");
   expect(() => copy(EXACTLY_ONCE, { b })).not.toThrow();
 });

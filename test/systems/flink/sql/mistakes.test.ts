@@ -12,13 +12,13 @@ test.each([
   [
     'a topic without brokers',
     "CREATE TABLE a (id INT) WITH ('connector' = 'kafka', 'topic' = 'orders')",
-    /the table a has no 'properties.bootstrap.servers'.*LIKE `events\/orders`/,
+    /the table a has no 'properties.bootstrap.servers'(.|\n )*LIKE `events\/orders`/,
     "CREATE TABLE a (id INT) WITH ('connector' = 'kafka', 'topic' = 'orders') LIKE `events/orders`",
   ],
   [
     'a declared topic with the address of an example',
     `CREATE TABLE a (id INT) ${topicAt('orders', 'localhost:9092')}`,
-    /has its own 'properties.bootstrap.servers'.*Remove 'properties.bootstrap.servers', and end the statement with LIKE `events\/orders`/,
+    /has its own 'properties.bootstrap.servers'.*\n {2}fix: remove 'properties.bootstrap.servers', and end the statement with LIKE `events\/orders`/,
     "CREATE TABLE a (id INT) WITH ('connector' = 'upsert-kafka', 'topic' = 'orders') LIKE `events/orders`",
   ],
   [
@@ -30,13 +30,13 @@ test.each([
   [
     'an address that replaces the inherited one',
     `CREATE TABLE a (id INT) ${topicAt('orders', 'kafka:9092')} LIKE \`events/orders\``,
-    /Remove 'properties.bootstrap.servers', or accept/,
+    /fix: remove 'properties.bootstrap.servers'\n {2}or: {2}accept/,
     'CREATE TABLE a (id INT) LIKE `events/orders`',
   ],
   [
     'a database on localhost',
     "CREATE TABLE a (id INT) WITH ('connector' = 'jdbc', 'url' = 'jdbc:mysql://localhost/a', 'table-name' = 'a')",
-    /the 'url' of the table a is the job's own pod.*Write the server's address/,
+    /the 'url' of the table a is the job's own pod.*\n {2}fix: write the server's address/,
     "CREATE TABLE a (id INT) WITH ('connector' = 'jdbc', 'url' = 'jdbc:mysql://db/a', 'table-name' = 'a')",
   ],
   [
@@ -54,13 +54,13 @@ test.each([
   [
     'a JDBC table without a name',
     "CREATE TABLE a (id INT) WITH ('connector' = 'jdbc', 'url' = 'jdbc:h2:a')",
-    /Write WITH \('table-name' = 'a'\)/,
+    /fix: write WITH \('table-name' = 'a'\)/,
     "CREATE TABLE a (id INT) WITH ('connector' = 'jdbc', 'url' = 'jdbc:h2:a', 'table-name' = 'a')",
   ],
   [
     "a catalog's table",
     `${LAKE} USE CATALOG lake; CREATE TABLE a (id INT)`,
-    /once the catalog lake has the table a. Write CREATE TABLE IF NOT EXISTS/,
+    /once the catalog lake has the table a\n {2}fix: write CREATE TABLE IF NOT EXISTS/,
     `${LAKE} USE CATALOG lake; CREATE TABLE IF NOT EXISTS a (id INT); CREATE TEMPORARY TABLE b ${PRINT}`,
   ],
   [
@@ -72,7 +72,7 @@ test.each([
   [
     "a catalog's database",
     `${LAKE} CREATE DATABASE lake.shop`,
-    /Write CREATE DATABASE IF NOT EXISTS/,
+    /fix: write CREATE DATABASE IF NOT EXISTS/,
     `${LAKE} CREATE DATABASE IF NOT EXISTS lake.shop`,
   ],
 ])('%s is refused, unless it is corrected or accepted', (_, statements, message, corrected) => {
@@ -107,7 +107,7 @@ test.each([
 });
 
 test.each([
-  ['a bare SELECT', 'select * from b', /a query has no INSERT.*Write INSERT INTO <table> before it/],
+  ['a bare SELECT', 'select * from b', /a query has no INSERT.*\n {2}fix: write INSERT INTO <table> before it/],
   ['a query beside the job', `WITH c AS (SELECT 1) SELECT * FROM c; ${USE}`, /a query has no INSERT/],
   ['only definitions', `CREATE TABLE a ${PRINT}; CREATE VIEW v AS SELECT 1`, /they have no INSERT, so no job runs/],
 ])('a script with %s is refused, unless that is accepted', (_, statements, message) => {

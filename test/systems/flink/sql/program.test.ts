@@ -157,7 +157,7 @@ test.each<[string, Partial<FlinkSqlOptions>, string]>([
   [
     'a topic that is not declared',
     { statements: STATEMENTS.replace('events/orders', 'events/alerts') },
-    'LIKE `events/alerts` names no topic, store or database of this processor. Add it to reads or writes, or write one of `events/orders`',
+    'LIKE `events/alerts` names no topic, store or database of this processor\n  fix: add it to reads or writes\n  or:  write one of `events/orders`',
   ],
   [
     'a script that no command line holds',

@@ -16,7 +16,10 @@ test.each([
   ['a password in a hint', "INSERT INTO a /*+ OPTIONS('password' = 'hunter2') */ VALUES (1);"],
   ['a password in ALTER TABLE', `ALTER TABLE a SET ('password' = 'hunter2'); ${INSERT}`],
 ])('%s is refused without being printed, and can come from a Secret', (_, statements) => {
-  expectAcceptableError((risks) => synth(statements, risks), /is readable.*rite \$\{env:PASSWORD\} in the option/);
+  expectAcceptableError(
+    (risks) => synth(statements, risks),
+    /is readable(.|\n )*rite \$\{env:PASSWORD\} in the option/,
+  );
   expect(errorOf(() => synth(statements))).not.toContain('hunter2');
 
   const { leader, worker, warnings } = synth(statements.replace('hunter2', '${env:PASSWORD}'));
@@ -28,7 +31,11 @@ test.each([
 });
 
 test.each([
-  ['without its prefix', "'password' = '${PASSWORD}'", /literal text \$\{PASSWORD\}. Write \$\{env:PASSWORD\}/],
+  [
+    'without its prefix',
+    "'password' = '${PASSWORD}'",
+    /literal text \$\{PASSWORD\}\n {2}fix: write \$\{env:PASSWORD\}/,
+  ],
   ['that no Secret has', `'properties.sasl.jaas.config' = 'password="\${env:PW}"'`, /name: 'PW', secretName/],
   ['of a grant', "'url' = 'jdbc:postgresql://db/a', 'password' = '${PGPASSWORD}'", /LIKE `<cluster>\/<database>`/],
 ])('a variable %s is refused', (_, options, message) => {
@@ -47,7 +54,7 @@ test.each([
 });
 
 test('Kubernetes must not put a secret into the statements', () => {
-  expect(() => synth(table("'url' = 'https://a/$(OTHER)'"))).toThrow(/into their log. Write \$\{env:OTHER\}/);
+  expect(() => synth(table("'url' = 'https://a/$(OTHER)'"))).toThrow(/into their log\n {2}fix: write \$\{env:OTHER\}/);
 });
 
 test("the operator's pods can't replace a variable", () => {

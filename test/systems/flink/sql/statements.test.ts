@@ -24,18 +24,22 @@ test.each([
 
 test.each([
   ['only a comment', '-- later', 'expected a text with SQL'],
-  ['the name of a file', '/opt/job.sql', "Write statements: readFileSync('/opt/job.sql', 'utf8')"],
+  ['the name of a file', '/opt/job.sql', "fix: statements: readFileSync('/opt/job.sql', 'utf8')"],
   [
     'two INSERTs',
     `${INSERT}\n${INSERT}`,
-    'they start 2 jobs, but a processor runs one. Write all INSERT statements into one EXECUTE STATEMENT SET',
+    'they start 2 jobs, but a processor runs one\n  fix: write all INSERT statements into one EXECUTE STATEMENT SET',
   ],
   [
     'an INSERT after a statement set',
     `EXECUTE STATEMENT SET BEGIN ${INSERT}${INSERT} END; ${INSERT}`,
     'they start 2 jobs',
   ],
-  ['batch mode', `SET 'execution.runtime-mode' = 'batch'; ${INSERT}`, 'Remove it, or run work that ends as a BatchJob'],
+  [
+    'batch mode',
+    `SET 'execution.runtime-mode' = 'batch'; ${INSERT}`,
+    'fix: remove it\n  or:  run work that ends as a BatchJob',
+  ],
   [
     'a setting on which a guarantee depends',
     `set 'execution.checkpointing.interval'='1 h'; ${INSERT}`,

@@ -38,7 +38,7 @@ describe('a consumer group in two namespaces', () => {
     (bootstrapServers) => {
       expectAcceptableError(
         (acceptedRisks) => synth(web, { ...web, props: { bootstrapServers, acceptedRisks } }),
-        /staging\/web and production\/web of another namespace read the topic 'orders'.*group: 'staging-web'/,
+        /staging\/web and production\/web of another namespace read the topic 'orders'(.|\n )*group: 'staging-web'/,
       );
     },
   );

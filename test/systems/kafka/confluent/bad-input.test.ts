@@ -30,19 +30,19 @@ test.each<[string, Partial<KafkaClusterProps>, RegExp]>([
     { image: 'confluentinc/cp-server:8.2.1' },
     /image: .*Confluent Server 8\.3, which contains Kafka 4\.3/,
   ],
-  ["Apache's image", { image: 'apache/kafka:4.3.1' }, /Write image: 'docker\.io\/confluentinc\/cp-server:8\.3\.0'/],
+  ["Apache's image", { image: 'apache/kafka:4.3.1' }, /fix: image: 'docker\.io\/confluentinc\/cp-server:8\.3\.0'/],
   ['an image without a release', { image: 'confluentinc/cp-server:latest' }, /image: got/],
   ['combined members', { combined: true }, /combined: .*separate pods/],
   ['two brokers', { replicas: 2 }, /replicas: .*at least 3 brokers/],
-  ['one controller', { controllers: 1 }, /controllers: .*at least 3 controllers\. Write controllers: 3/],
-  ['an even number of controllers', { controllers: 4 }, /controllers: .*odd number.*Write controllers: 5/],
+  ['one controller', { controllers: 1 }, /controllers: .*at least 3 controllers\n {2}fix: controllers: 3/],
+  ['an even number of controllers', { controllers: 4 }, /controllers: .*odd number.*\n {2}fix: controllers: 5/],
   ['an older metadata version', { metadataVersion: '4.2' }, /metadataVersion: .*no field for it/],
-  ['external access', { externalAccess }, /externalAccess: .*use built-in objects or Strimzi/],
-  ['other subjects', { memberSubjects: { broker: 'CN=x' } }, /memberSubjects: .*CN=events-broker,O=orders/],
-  ['draining', { replicas: 6, draining: [3, 4, 5] }, /draining: .*kafka-remove-brokers/],
-  ['a number of moved partitions', { rebalance: { partitionsAtOnce: 10 } }, /Remove rebalance\.partitionsAtOnce/],
-  ['a guard for scaling', { guards: { scaleIn: true } }, /Remove guards\.scaleIn/],
-  ['a guard for restarts', { guards: { rollout: true } }, /Remove guards\.rollout/],
+  ['external access', { externalAccess }, /externalAccess: (.|\n )*use built-in objects or Strimzi/],
+  ['other subjects', { memberSubjects: { broker: 'CN=x' } }, /memberSubjects: (.|\n )*CN=events-broker,O=orders/],
+  ['draining', { replicas: 6, draining: [3, 4, 5] }, /draining: (.|\n )*kafka-remove-brokers/],
+  ['a number of moved partitions', { rebalance: { partitionsAtOnce: 10 } }, /fix: remove rebalance\.partitionsAtOnce/],
+  ['a guard for scaling', { guards: { scaleIn: true } }, /fix: remove guards\.scaleIn/],
+  ['a guard for restarts', { guards: { rollout: true } }, /fix: remove guards\.rollout/],
   ['ephemeral storage', { storage: DataStorage.ephemeral(Size.gibibytes(1)) }, /storage: .*only persistent volumes/],
   [
     'a StorageClass with a dot',
@@ -65,23 +65,27 @@ test.each<[string, Partial<KafkaClusterProps>, RegExp]>([
   [
     'a licence in the settings, without printing it',
     { config: { 'confluent.license': 'eyJ0' } },
-    /^(?!.*eyJ0).*write licenseSecret/,
+    /^(?!.*eyJ0)(.|\n )*write licenseSecret/,
   ],
   [
     'two throttles',
     { rebalance: { bytesPerSecond: 5_000_000 }, config: { 'confluent.balancer.throttle.bytes.per.second': '1' } },
     /rebalance\.bytesPerSecond sets it too/,
   ],
-  ['a heap in the environment', { pods: { environment: { KAFKA_HEAP_OPTS: '-Xmx64g' } } }, /Remove KAFKA_HEAP_OPTS/],
+  [
+    'a heap in the environment',
+    { pods: { environment: { KAFKA_HEAP_OPTS: '-Xmx64g' } } },
+    /fix: remove KAFKA_HEAP_OPTS/,
+  ],
   [
     'reporters without JMX',
     { config: { 'metric.reporters': 'com.example.Reporter' } },
-    /Add org\.apache\.kafka\.common\.metrics\.JmxReporter/,
+    /fix: add org\.apache\.kafka\.common\.metrics\.JmxReporter/,
   ],
   [
     'a name that is too long for the Secrets of members',
     { clusterName: 'payments-eu-west' },
-    /clusterName: .*at most 30.* to 15 characters/,
+    /clusterName: .*at most 30(.|\n )* to 15 characters/,
   ],
   [
     'a long name of an existing Secret',
@@ -97,7 +101,7 @@ test.each<[string, Partial<KafkaClusterProps>, RegExp]>([
   [
     'an operator for other namespaces',
     { operator: ConfluentOperator.existing({ version: '3.4.0' }) },
-    /Write watches: \['confluent', 'orders'\]/,
+    /fix: watches: \['confluent', 'orders'\]/,
   ],
 ])('refuses %s', (_, props, error) => {
   expect(() => declare(props)).toThrow(error);
@@ -117,7 +121,7 @@ test('refuses another system', () => {
     operator: CONFLUENT,
   };
   expect(() => new PostgresCluster(declare().chart, 'sales', props)).toThrow(
-    /confluent does not run PostgreSQL.*CloudNativePg/,
+    /confluent does not run PostgreSQL(.|\n )*CloudNativePg/,
   );
 });
 

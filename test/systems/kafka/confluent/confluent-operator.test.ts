@@ -99,7 +99,7 @@ test('Argo CD installs it for all namespaces, with the settings of its pods', ()
 
 test.each<[string, Partial<ConfluentOperatorProps>, RegExp]>([
   ['a vendored release', { install: undefined }, /OperatorInstall\.argoCd\(\) or/],
-  ['a version with an unknown chart', { version: '3.4.1' }, /chartVersion: got none.*helm search repo/],
+  ['a version with an unknown chart', { version: '3.4.1' }, /chartVersion: got none(.|\n )*helm search repo/],
   ["the operator's version as that of the chart", { chartVersion: '3.4.0' }, /numbers its charts separately/],
   ['two pull Secrets', { pods: { imagePullSecrets: ['a', 'b'] } }, /only one/],
   [

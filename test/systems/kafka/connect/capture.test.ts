@@ -72,7 +72,7 @@ describe('a capture', () => {
     const partial = { ...change.options, wholeRows: false };
     expectAcceptableError(
       (acceptedRisks) => captured({ ...change, props: { acceptedRisks }, options: partial }),
-      /lose large.*Remove wholeRows: false/,
+      /lose large.*\n {2}fix: remove wholeRows: false/,
     );
     expect(warnings(() => captured(change))).toEqual([]);
   });
@@ -142,7 +142,7 @@ describe('a capture', () => {
 
   test('gets the absence that it asks for from the volume that the error names', () => {
     const options = { longestAbsence: Duration.hours(24) };
-    expect(() => captured({ options })).toThrow(/only 426 minutes.*a volume of 338 GiB/);
+    expect(() => captured({ options })).toThrow(/only 426 minutes(.|\n )*a volume of 338 GiB/);
     expect(() => captured({ options, db: { storage: DataStorage.persistent(Size.gibibytes(338)) } })).not.toThrow();
   });
 
@@ -184,11 +184,11 @@ describe('a capture', () => {
     [
       'too few connections for replication',
       { db: { ...STANDBYS, config: { max_wal_senders: '4' } } },
-      /need 5 slots.*max_wal_senders: '10'/,
+      /need 5 slots(.|\n )*max_wal_senders: '10'/,
     ],
     ['an old Debezium', { props: { plugins: [debezium('3.6.2.Final')] } }, /Debezium 3.6, which can lose changes/],
     ['no tables', { options: { tables: [] } }, /a list of tables/],
-    ['a table without its schema', { options: { tables: ['orders'] } }, /Write 'public.orders'/],
+    ['a table without its schema', { options: { tables: ['orders'] } }, /fix: write 'public.orders'/],
     ['a pattern of tables', { options: { tables: ['public.*'] } }, /without quotes or patterns/],
     ['a table twice', { options: { tables: ['public.orders', 'public.Orders'] } }, /'public.Orders' is named twice/],
     ['a slot that is dropped at each stop', config({ 'slot.drop.on.stop': 'true' }), /each restart would lose/],
@@ -217,7 +217,7 @@ describe('a capture', () => {
     expect(() => connect.addCapture('orders-two', { database, tables: ['public.a'] })).toThrow(
       /already uses the slot cdk8s_data_connect_orders_two/,
     );
-    expect(() => capture.topic('orders')).toThrow(/Write topic\('public.orders'\)/);
+    expect(() => capture.topic('orders')).toThrow(/fix: topic\('public.orders'\)/);
   });
 });
 

@@ -137,7 +137,7 @@ describe('a sink', () => {
   test('for JDBC needs whole rows', () => {
     expectAcceptableError(
       (acceptedRisks) => pipeline({ props: { config: SCHEMAS, acceptedRisks }, options: { wholeRows: false } }, JDBC),
-      /overwrite a large.*Remove wholeRows: false from the capture orders/,
+      /overwrite a large.*\n {2}fix: remove wholeRows: false from the capture orders/,
     );
   });
 
@@ -163,13 +163,13 @@ describe('a sink', () => {
   test('is refused with an option that Kafka would ignore, until it names the class', () => {
     const config = { 'value.converter.schemas.enable': 'true' };
     const sink = (more = {}) => workers().connect.addConnector('sink', { ...SINK, config: { ...config, ...more } });
-    expect(sink).toThrow(`Add 'value.converter': '${JSON_CLASS}'`);
+    expect(sink).toThrow(`fix: add 'value.converter': '${JSON_CLASS}'`);
     sink({ 'value.converter': JSON_CLASS });
   });
 });
 
 test('a transform that is not listed is refused, because its column would arrive unmasked', () => {
   const mask = { 'transforms.mask.type': 'org.apache.kafka.connect.transforms.MaskField$Value' };
-  expect(() => pipeline({ options: { config: mask } })).toThrow("Write 'transforms': 'mask'");
+  expect(() => pipeline({ options: { config: mask } })).toThrow("fix: write 'transforms': 'mask'");
   expect(pipeline({ options: { config: { ...mask, transforms: 'mask' } } }).capture).toMatchObject(mask);
 });

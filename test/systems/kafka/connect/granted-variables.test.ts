@@ -42,7 +42,9 @@ describe('two sinks with different grants', () => {
     ['CASSANDRA_KEYSPACE', keyspaces],
   ])("can't both use %s", (variable, system) => {
     expect(twoSinks(system, variable, `\${env:${variable}}`)).toThrow(
-      new RegExp(`is 'reports' from the grant to .*reports, not 'hr'.*variablePrefix: 'HR_'.*env:HR_${variable}`),
+      new RegExp(
+        `is 'reports' from the grant to .*reports, not 'hr'.*\n  fix: .*variablePrefix: 'HR_'.*env:HR_${variable}`,
+      ),
     );
     expect(twoSinks(system, variable, `\${env:HR_${variable}}`, 'HR_')()).toMatchObject({
       [variable]: 'reports',
@@ -56,7 +58,7 @@ describe('two sinks with different grants', () => {
     ['VALKEY_PASSWORD', servers],
     ['BUCKET_NAME', buckets],
   ])('need the prefix of %s in the config too', (variable, system) => {
-    expect(twoSinks(system, variable, `\${env:${variable}}`, 'HR_')).toThrow(`Write \${env:HR_${variable}}`);
+    expect(twoSinks(system, variable, `\${env:${variable}}`, 'HR_')).toThrow(`fix: write \${env:HR_${variable}}`);
     expect(twoSinks(system, variable, `\${env:HR_${variable}}`, 'HR_')).not.toThrow();
   });
 

@@ -108,7 +108,7 @@ describe('workers', () => {
     [
       'a plugin without a checksum',
       { plugins: [{ url: PLUGIN.url, sha256: '' }] },
-      /plugins\[0\]\.sha256: .*curl -fsSL https:\/\/repo\.example\.com\/sink\.zip \| sha256sum/,
+      /plugins\[0\]\.sha256: (.|\n )*curl -fsSL https:\/\/repo\.example\.com\/sink\.zip \| sha256sum/,
     ],
     [
       'a password in the address of a plugin',
@@ -126,7 +126,7 @@ describe('workers', () => {
     [
       'a password as text',
       { config: { 'value.converter.basic.auth.user.info': 'me:pw' } },
-      /a secret would be readable.*\$\{env:NAME\}/,
+      /a secret would be readable(.|\n )*\$\{env:NAME\}/,
     ],
     ['too little memory', { resources: { memory: { limit: Size.mebibytes(256) } } }, /at least 512 MiB/],
   ])('refuse %s', (_, props, error) => expect(() => synth(workers({ props }).chart)).toThrow(error));
@@ -213,7 +213,7 @@ describe('a connector', () => {
     ['connection.url', 'jdbc:postgresql://db/x?user=${env:PGUSER}&password=hunter2'],
   ])('refuses the secret in %s, without printing it', (key, value) => {
     expect(() => declared({ config: { [key]: value } })).toThrow(
-      /^(?!.*hunter2).*a secret would be readable.*write secrets:/,
+      /^(?!.*hunter2).*a secret would be readable(.|\n )*write secrets:/,
     );
   });
 

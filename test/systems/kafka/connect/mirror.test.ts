@@ -99,7 +99,9 @@ describe('a mirror', () => {
       source: KafkaMirrorSource.external({ bootstrapServers: 'a.example.com:9094', secretName: 'legacy' }),
       ...COPIED,
     };
-    expect(() => connect.addMirror('legacy', options)).toThrow(/partitions of 'orders.v1' are unknown. Call addTopic/);
+    expect(() => connect.addMirror('legacy', options)).toThrow(
+      /partitions of 'orders.v1' are unknown\n {2}fix: call addTopic/,
+    );
     events.addTopic('orders.v1', ORDERS);
     connect.addMirror('legacy', options);
     expect(synth(chart).settings('legacy')['source.cluster.ssl.keystore.key']).toBe(

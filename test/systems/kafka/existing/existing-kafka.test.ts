@@ -177,7 +177,7 @@ describe('the level "manage"', () => {
 
   test.each<[string, Partial<ExistingKafkaProps>, string]>([
     ['a URL', { bootstrapServers: 'SASL_SSL://a.example.com:9092' }, "bootstrapServers: 'a.example.com:9092'"],
-    ['acls without admin', { acls: {} }, 'or remove acls'],
+    ['acls without admin', { acls: {} }, 'or:  remove acls'],
     ['acls for a login whose name is unknown', { ...ADMIN, acls: {} }, 'acls.loginPrincipal'],
     ['a principal without its type', { ...ADMIN, acls: { adminPrincipal: 'admin' } }, 'expected a principal'],
     ['an adopted topic that is not declared', { ...ADMIN, adoptTopics: ['order'] }, "'order' is not declared"],

@@ -168,6 +168,6 @@ test('an invalid image name is refused when the cluster is created', () => {
 test('metrics of an engine without an exporter are refused', () => {
   const chart = new Chart(new App(), 'shop', { namespace: 'orders' });
   expect(() => new DataCluster(chart, 'journal', { engine: new LogEngine(), replicas: 3, storage, metrics })).toThrow(
-    'shop/journal: metrics: got metrics of log, expected none, because its engine supports no metrics exporter. Remove metrics, and monitor the cluster by other means',
+    'shop/journal: metrics: got metrics of log, expected none, because its engine supports no metrics exporter\n  fix: remove metrics, and monitor the cluster by other means',
   );
 });

@@ -105,11 +105,11 @@ test('Routes need Strimzi and OpenShift, and their clients connect to the router
 });
 
 test.each<[Partial<KafkaListenerOptions>, RegExp, Partial<KafkaListenerOptions>]>([
-  [{ name: 'old-clients' }, /write name: 'listener1'/i, { name: 'listener1' }],
-  [{ name: 'external' }, /write name: 'listener1'/i, { name: 'listener1' }],
-  [{ name: 'replication' }, /write name: 'listener1'/i, { name: 'listener1' }],
-  [{ port: 9092 }, /write port: 9096/i, { port: 9096 }],
-  [{ port: 9404 }, /write port: 9096/i, { port: 9096 }],
+  [{ name: 'old-clients' }, /(fix|or): +name: 'listener1'/i, { name: 'listener1' }],
+  [{ name: 'external' }, /(fix|or): +name: 'listener1'/i, { name: 'listener1' }],
+  [{ name: 'replication' }, /(fix|or): +name: 'listener1'/i, { name: 'listener1' }],
+  [{ port: 9092 }, /(fix|or): +port: 9096/i, { port: 9096 }],
+  [{ port: 9404 }, /(fix|or): +port: 9096/i, { port: 9096 }],
   [
     { tls: false, authentication: KafkaAuthentication.certificate() },
     /remove authentication/i,

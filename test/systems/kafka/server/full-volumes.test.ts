@@ -37,7 +37,7 @@ describe.each([
 
   test("the user's BASH_ENV is refused", () => {
     expect(() => declare({ operator, pods: { environment: { BASH_ENV: '/mnt/own.sh' } } }).objects()).toThrow(
-      /pods\.environment: .* on a full volume.*Remove BASH_ENV/s,
+      /pods\.environment: .* on a full volume.*\n {2}fix: remove BASH_ENV/s,
     );
   });
 });

@@ -27,7 +27,9 @@ test.each([
   ['apache/kafka:3.9.0', 'contains Kafka 3.9.0'],
   ['apache/kafka:4.2.0', 'contains Kafka 4.2.0'],
 ])('%s is refused', (image, reason) => {
-  expect(() => declare(image)).toThrow(new RegExp(`^shop/events: image: .*${reason}.*docker.io/apache/kafka:4.3.1`));
+  expect(() => declare(image)).toThrow(
+    new RegExp(`^shop/events: image: .*${reason}.*\n  fix: remove image\n  or:  use docker.io/apache/kafka:4.3.1`),
+  );
 });
 
 test.each([

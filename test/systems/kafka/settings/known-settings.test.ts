@@ -105,14 +105,14 @@ test.each([
     'a misspelled name',
     'log.retention.hour',
     '1',
-    "config: brokers ignore 'log.retention.hour', because Kafka has no such setting. Write 'log.retention.ms': '3600000'",
+    "config: brokers ignore 'log.retention.hour', because Kafka has no such setting\n  fix: write 'log.retention.ms': '3600000'",
   ],
-  ['the name of a topic setting', 'retention.ms', '1', "Write 'log.retention.ms': '1'"],
+  ['the name of a topic setting', 'retention.ms', '1', "fix: write 'log.retention.ms': '1'"],
   [
     'a word instead of a number',
     'log.retention.hours',
     'two',
-    "config['log.retention.hours']: brokers don't start with 'two', because the value must be a whole number from -2147483648 to 2147483647. Use such a value, or remove 'log.retention.hours' to use Kafka's default",
+    "config['log.retention.hours']: brokers don't start with 'two', because the value must be a whole number from -2147483648 to 2147483647\n  fix: use such a value\n  or:  remove 'log.retention.hours' to use Kafka's default",
   ],
   ['a number below the minimum', 'log.segment.bytes', '1024', 'must be a whole number of 1048576 or more'],
   ['a number above the maximum', 'compression.lz4.level', '18', 'must be a whole number from 1 to 17'],
@@ -146,8 +146,8 @@ describe('settings that no broker reads', () => {
   const PLUGIN = { 'metric.reporters': 'com.example.Reporter' };
 
   test.each([
-    [{ 'log.retention.days': '365' }, "Write 'log.retention.ms': '31536000000'"],
-    [{ 'retention.days': '365', ...PLUGIN }, "Write 'log.retention.ms': '31536000000'"],
+    [{ 'log.retention.days': '365' }, "fix: write 'log.retention.ms': '31536000000'"],
+    [{ 'retention.days': '365', ...PLUGIN }, "fix: write 'log.retention.ms': '31536000000'"],
     [{ 'log.keep.forever': 'true', ...PLUGIN }, "brokers ignore 'log.keep.forever'"],
     [{ 'max.message.bytes': '5000000', ...PLUGIN }, "brokers ignore 'max.message.bytes'"],
     [{ 'num.shards.per.topic': '3' }, "brokers ignore 'num.shards.per.topic'"],
@@ -167,7 +167,7 @@ describe('settings that no broker reads', () => {
 
   test('cause a warning under another name', () => {
     expect(warnings({ 'example.reporter.port': '1' })).toEqual([
-      expect.stringMatching(/ because Kafka has no such setting. Remove it.? \[config\/ignored\]\n$/),
+      expect.stringMatching(/ because Kafka has no such setting \[config\/ignored\]\n {2}fix: remove it\n$/),
     ]);
   });
 
@@ -194,7 +194,7 @@ describe('topic settings', () => {
     [
       'an unknown name',
       { 'retention.days': '7' },
-      "addTopic('orders').config: Kafka has no topic setting 'retention.days'. Write 'retention.ms'",
+      "addTopic('orders').config: Kafka has no topic setting 'retention.days'\n  fix: write 'retention.ms'",
     ],
     [
       'a value below the minimum',

@@ -16,20 +16,20 @@ function errorsOf(props: Props): string[] {
 const ZONE = { guarantees: { survives: Failure.ZONE } };
 
 test.each<[Props, string, Props]>([
-  [{ replicas: 1 }, 'Write replicas: 3', { replicas: 3 }],
-  [{ replicas: 2 }, 'Write replicas: 3', { replicas: 3 }],
-  [{ replicas: 4, ...ZONE }, 'Write replicas: 6', { replicas: 6 }],
-  [{ controllers: 1 }, 'Write controllers: 3', { controllers: 3 }],
-  [{ controllers: 2 }, 'Write controllers: 3', { controllers: 3 }],
-  [{ controllers: 4, ...ZONE }, 'Write controllers: 5', { controllers: 5 }],
-  [{ combined: true }, 'Remove combined', { combined: undefined }],
+  [{ replicas: 1 }, 'fix: replicas: 3', { replicas: 3 }],
+  [{ replicas: 2 }, 'fix: replicas: 3', { replicas: 3 }],
+  [{ replicas: 4, ...ZONE }, 'fix: replicas: 6', { replicas: 6 }],
+  [{ controllers: 1 }, 'fix: controllers: 3', { controllers: 3 }],
+  [{ controllers: 2 }, 'fix: controllers: 3', { controllers: 3 }],
+  [{ controllers: 4, ...ZONE }, 'fix: controllers: 5', { controllers: 5 }],
+  [{ combined: true }, 'fix: remove combined', { combined: undefined }],
   [{ combined: true, ...ZONE }, 'survives: Failure.NONE', { guarantees: { survives: Failure.NONE } }],
   [
     { combined: true, replicas: 1, guarantees: { survives: Failure.NONE, servesDuringMaintenance: true } },
-    'Write replicas: 3',
+    'fix: replicas: 3',
     { replicas: 3 },
   ],
-  [{ plaintext: true }, 'Remove plaintext', { plaintext: undefined }],
+  [{ plaintext: true }, 'fix: remove plaintext', { plaintext: undefined }],
   [{ config: { 'min.insync.replicas': '1' } }, "config['min.insync.replicas']", { config: {} }],
   [{ config: { 'default.replication.factor': '2' } }, "config['default.replication.factor']", { config: {} }],
   [
@@ -59,6 +59,6 @@ test('more copies are not suggested for uneven zones, because they do not satisf
 
 test('fewer replicas are not suggested for more copies than brokers', () => {
   expect(errorsOf({ config: { 'default.replication.factor': '4' } }).join()).toContain(
-    'is 4, but must be a whole number from 1 to 3, the number of brokers. Correct the setting, or remove the setting, or accept',
+    'is 4, but must be a whole number from 1 to 3, the number of brokers [guarantees/contradiction]\n  fix: correct the setting\n  or:  remove the setting\n  or:  accept',
   );
 });

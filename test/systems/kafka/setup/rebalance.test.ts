@@ -37,9 +37,9 @@ test.each<[string, Partial<KafkaClusterProps>, string]>([
   [
     'a draining broker that is not the last one',
     { draining: [1] },
-    'draining: only the highest ordinals of the 5 brokers can be drained, not [1], because Kubernetes removes pods from the end. Write draining: [4]',
+    'draining: only the highest ordinals of the 5 brokers can be drained, not [1], because Kubernetes removes pods from the end\n  fix: draining: [4]',
   ],
-  ['a draining broker that does not exist', { draining: [5] }, 'Write draining: [4]'],
+  ['a draining broker that does not exist', { draining: [5] }, 'fix: draining: [4]'],
   [
     'a number of draining brokers that leaves too few for the replicas of a partition',
     { draining: [2, 3, 4] },

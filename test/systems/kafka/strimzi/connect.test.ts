@@ -69,7 +69,9 @@ describe('Kafka Connect on Strimzi', () => {
 
   test('needs an image for plugins and for a capture', () => {
     const plugins = [{ url: 'https://repo.example.com/a.zip', sha256: 'a'.repeat(64) }];
-    expect(() => workers({ cluster: STRIMZI, props: { plugins } })).toThrow(/can't download plugins. Build an image/);
+    expect(() => workers({ cluster: STRIMZI, props: { plugins } })).toThrow(
+      /can't download plugins\n {2}fix: build an image/,
+    );
     expect(() => captured({ cluster: STRIMZI })).toThrow(/Strimzi's image lacks Debezium/);
   });
 

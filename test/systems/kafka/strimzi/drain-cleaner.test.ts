@@ -196,7 +196,7 @@ test.each<[string, Partial<StrimziOperatorProps>, string]>([
 describe('the Drain Cleaner', () => {
   test('is refused without a cert-manager', () => {
     expect(() => installed({ certManager: undefined }).app.synthYaml()).toThrow(
-      /operators\/strimzi\/strimzi-drain-cleaner: certManager: got none in this app, expected cert-manager, which issues the certificates of strimzi-drain-cleaner 1\.6\.1\. Write new CertManager/,
+      /operators\/strimzi\/strimzi-drain-cleaner: certManager: got none in this app, expected cert-manager, which issues the certificates of strimzi-drain-cleaner 1\.6\.1\n {2}fix: new CertManager/,
     );
   });
 

@@ -137,7 +137,7 @@ describe('from a vendored release', () => {
       spec: { replicas: 3 },
     });
     expect(() => operator.object('Deployment', 'other')).toThrow(
-      /object: got Deployment other, expected one of CustomResourceDefinition kafkabridges.*Deployment strimzi-cluster-operator, NetworkPolicy strimzi-cluster-operator\. Use an existing object/,
+      /object: got Deployment other, expected one of CustomResourceDefinition kafkabridges.*Deployment strimzi-cluster-operator, NetworkPolicy strimzi-cluster-operator\n {2}fix: use an existing object/,
     );
   });
 
@@ -239,8 +239,8 @@ describe('with Helm', () => {
 
 describe('an existing operator', () => {
   test.each([
-    ['0.48.0', /1\.0\.0 or later, because .*kafka\.strimzi\.io\/v1.*Upgrade the operator first/],
-    ['0.48', /Write the three numbers of the installed version, which must be 1\.0\.0 or later/],
+    ['0.48.0', /1\.0\.0 or later, because .*kafka\.strimzi\.io\/v1.*\n {2}fix: upgrade the operator first/],
+    ['0.48', /fix: write the three numbers of the installed version, which must be 1\.0\.0 or later/],
   ])('with the version %s is refused, without advice to declare a version that is not installed', (version, error) => {
     expect(() => StrimziOperator.existing({ version })).toThrow(error);
   });
@@ -267,7 +267,7 @@ describe('an existing operator', () => {
     const operator = make();
     expect(() => operator._checkWatches('a/events', 'orders')).not.toThrow();
     expect(() => operator._checkWatches('a/events', 'billing')).toThrow(
-      "a/events: operator: got StrimziOperator in strimzi, which watches orders, shop, expected an operator that watches billing, because it ignores objects in other namespaces. Write watches: ['billing', 'orders', 'shop']",
+      "a/events: operator: got StrimziOperator in strimzi, which watches orders, shop, expected an operator that watches billing, because it ignores objects in other namespaces\n  fix: watches: ['billing', 'orders', 'shop']",
     );
     expect(() => operator._checkKubernetes('a/events', 30)).not.toThrow();
     expect(() => operator._checkKubernetes('a/events', 29)).toThrow(
@@ -301,18 +301,18 @@ describe('the operator is refused', () => {
     [
       'with a version that is too old',
       { version: '0.45.0' },
-      "operators/strimzi: version: got '0.45.0', expected 1.0.0 or later, because the library needs an operator that uses the API kafka.strimzi.io/v1. Write version: '1.2.0'",
+      "operators/strimzi: version: got '0.45.0', expected 1.0.0 or later, because the library needs an operator that uses the API kafka.strimzi.io/v1\n  fix: version: '1.2.0'",
     ],
     [
       'with a version that is not a number',
       { version: 'latest' },
-      "version: got 'latest', expected a version in the form 1.2.0. Write version: '1.2.0'",
+      "version: got 'latest', expected a version in the form 1.2.0\n  fix: version: '1.2.0'",
     ],
-    ['with a version that lacks a number', { version: 'v1.2' }, "Write version: '1.2.0'"],
+    ['with a version that lacks a number', { version: 'v1.2' }, "fix: version: '1.2.0'"],
     [
       'with a version that was not vendored',
       { version: '1.1.0' },
-      "got strimzi 1.2.0, 1.3.0, expected strimzi 1.1.0. Write version: '1.3.0', or run npx cdk8s-data vendor strimzi@1.1.0",
+      "got strimzi 1.2.0, 1.3.0, expected strimzi 1.1.0\n  fix: version: '1.3.0'\n  or:  run npx cdk8s-data vendor strimzi@1.1.0",
     ],
     [
       'with both watches and watchesAll',
@@ -332,7 +332,7 @@ describe('the operator is refused', () => {
     [
       'with an environment variable that permissions depend on',
       { pods: { environment: { STRIMZI_NAMESPACE: '*' } } },
-      "pods.environment.STRIMZI_NAMESPACE: got '*', expected no value, because permissions depend on it. Write watches",
+      "pods.environment.STRIMZI_NAMESPACE: got '*', expected no value, because permissions depend on it\n  fix: write watches",
     ],
     [
       'with a pull policy and Helm',
@@ -349,21 +349,24 @@ describe('the operator is refused', () => {
 
   test('on a Kubernetes version that is too old', () => {
     expect(() => installed({}, newChart('1.29'))).toThrow(
-      "operators/strimzi: kubernetesVersion: got 1.29, expected 1.30 or later, which StrimziOperator 1.2.0 requires. Write kubernetesVersion: '1.34' in the platform",
+      "operators/strimzi: kubernetesVersion: got 1.29, expected 1.30 or later, which StrimziOperator 1.2.0 requires\n  fix: kubernetesVersion: '1.34' in the platform",
     );
+  });
+
+  test('an undeclared Kubernetes version is not too old', () => {
     expect(
       () =>
         new StrimziOperator(new Chart(new App(), 'operators', { namespace: 'strimzi' }), 'strimzi', {
           version: '1.2.0',
           install,
         }),
-    ).toThrow(/got 1\.27.*because the default is 1\.27\. Without a platform, write Platform\.onPrem/);
+    ).not.toThrow();
   });
 
   test('without a namespace', () => {
     expect(
       () => new StrimziOperator(new Chart(newChart().node.root, 'other'), 'strimzi', { version: '1.2.0', install }),
-    ).toThrow("namespace: got none, expected the namespace for the operator. Write namespaceName: 'strimzi'");
+    ).toThrow("namespace: got none, expected the namespace for the operator\n  fix: namespaceName: 'strimzi'");
   });
 
   test.each<[string, Partial<StrimziOperatorProps>, Partial<StrimziOperatorProps>, string]>([
@@ -391,7 +394,7 @@ describe('the operator is refused', () => {
           watches: ['shop'],
         }),
     ).toThrow(
-      "more/two: operator: got a second StrimziOperator, expected only one in a Kubernetes cluster, because operators/one has cluster-scoped CRDs and ClusterRoles with the same names. Remove it, and write watches: ['orders', 'shop'] there",
+      "more/two: operator: got a second StrimziOperator, expected only one in a Kubernetes cluster, because operators/one has cluster-scoped CRDs and ClusterRoles with the same names\n  fix: remove it, and write watches: ['orders', 'shop'] there",
     );
   });
 

@@ -167,7 +167,7 @@ test('a heartbeat that the network admits late commits as soon as it can connect
 test.each<[any, RegExp]>([
   [true, /backup\.drill: got true, expected an object/],
   [{ schedule: 'weekly' }, /backup\.drill\.schedule: .*five fields/],
-  [{ check: ' ' }, /backup\.drill\.check: .*Remove check/],
+  [{ check: ' ' }, /backup\.drill\.check: .*\n {2}fix: remove check/],
   [{ database: 'host=db-rw' }, /backup\.drill\.database/],
   [{ storage: Size.gibibytes(1) }, /backup\.drill\.storage/],
   [{ storage: DataStorage.ephemeral(Size.kibibytes(1)) }, /backup\.drill\.storage: .*room for the restored data/],

@@ -12,7 +12,9 @@ test('the server gets the chosen databases, one on each line', () => {
 });
 
 test('an operator restores no chosen databases', () => {
-  expect(() => restoring(['billing'], OPERATED)).toThrow(/^c\/db: restore.databases: an operator .* Remove databases/);
+  expect(() => restoring(['billing'], OPERATED)).toThrow(
+    /^c\/db: restore.databases: an operator .*\n {2}fix: remove databases/,
+  );
   expect(() => restoring(undefined, OPERATED).objects()).not.toThrow();
 });
 
@@ -24,7 +26,7 @@ test.each([
   [['a'.repeat(64)], 'orders'],
   [[1], '1'],
 ])('the databases %j are refused with a list that is accepted', (databases, suggested) => {
-  expect(() => restoring(databases)).toThrow(`Write restore: { databases: ['${suggested}'] }`);
+  expect(() => restoring(databases)).toThrow(`fix: restore: { databases: ['${suggested}'] }`);
   expect(() => restoring([suggested])).not.toThrow();
 });
 

@@ -24,7 +24,7 @@ describe('an unreadable home folder', () => {
     const chart = shop();
     const pods = Pods.select(chart, 'blog', { labels: { app: 'blog' } });
     const orders = postgres(chart).addDatabase('orders');
-    expect(() => orders.grantRead(pods, { unreadableHome: true })).toThrow('Remove unreadableHome');
+    expect(() => orders.grantRead(pods, { unreadableHome: true })).toThrow('fix: remove unreadableHome');
   });
 });
 
@@ -41,7 +41,7 @@ describe('a CA for Prisma', () => {
 
   test.each([{ url: 'URL' }, { secret: SECRET }])('gets a warning for %j if it is a bundle', (options) => {
     expect(warnings(ROOT.repeat(3), { ...PRISMA, ...options })).toEqual([
-      expect.stringMatching(/db: grant\(.*\): the server's ca has 3 certificates, .* Pass only that root/),
+      expect.stringMatching(/db: grant\(.*\): the server's ca has 3 certificates, .*\n {2}fix: pass only that root/),
     ]);
   });
 

@@ -64,7 +64,7 @@ describe('a vendored release', () => {
       value: 'billing,databases,shop',
     });
     expect(() => operator._checkWatches('db', 'other')).toThrow(
-      "Write watches: ['billing', 'databases', 'other', 'shop']",
+      "fix: watches: ['billing', 'databases', 'other', 'shop']",
     );
   });
 
@@ -172,7 +172,7 @@ test.each<[string, Partial<CloudNativePgProps>, RegExp]>([
   [
     'Helm without the version of the chart',
     { install: HELM.install },
-    /chartVersion: got none, .* app version 1.30.2.*helm search repo cnpg\/cloudnative-pg --versions/,
+    /chartVersion: got none, .* app version 1.30.2(.|\n )*helm search repo cnpg\/cloudnative-pg --versions/,
   ],
   [
     "Helm without the version of the plugin's chart",
@@ -191,7 +191,7 @@ test.each<[string, Partial<CloudNativePgProps>, RegExp]>([
     /cert-manager, which issues the certificates of plugin-barman-cloud/,
   ],
   ['an empty list of namespaces', { watches: [] }, /remove watches for all/],
-  ['namespaces in the variable', { pods: { environment: { WATCH_NAMESPACE: 'shop' } } }, /Write watches/],
+  ['namespaces in the variable', { pods: { environment: { WATCH_NAMESPACE: 'shop' } } }, /fix: write watches/],
   ['an older version', { version: '1.29.1' }, /expected 1.30.0 or later/],
 ])('%s is refused', (_, props, error) => {
   const chart = chartIn();
@@ -205,7 +205,7 @@ test('a cluster with backups is refused unless the operator is installed with it
   const backedUp = (props: Partial<CloudNativePgProps>) =>
     declare({ ...OPERATED, operator: installed(props).operator, backup: { store: STORE } }).find('Cluster');
   expect(() => backedUp({})).toThrow(
-    /backup: the operator is installed without its backup plugin.* backupPluginVersion/,
+    /backup: the operator is installed without its backup plugin(.|\n )* backupPluginVersion/,
   );
   expect(backedUp(PLUGIN).spec.plugins).toHaveLength(1);
 });

@@ -25,7 +25,7 @@ function check(before: object, after: object): string {
 }
 
 test.each(Object.entries({ walStorage, externalAccess, superuserLogin: {} }))('%s needs an operator', (prop, value) => {
-  expect(() => postgres(chartOn(), {}, { [prop]: value })).toThrow(`Remove ${prop}, or `);
+  expect(() => postgres(chartOn(), {}, { [prop]: value })).toThrow(`fix: remove ${prop}\n  or:  `);
   expect(() => declare({ replicas: 1, [prop]: value })).not.toThrow();
 });
 
@@ -102,7 +102,7 @@ describe('external access', () => {
   test('needs TLS', () => {
     const plaintext = { acceptsPlaintext: true, acceptedRisks: [Risk.accept(Rule.SECURITY_ENCRYPTED, 'an old chart')] };
     expect(() => declare({ ...plaintext, externalAccess })).toThrow(
-      'Remove acceptsPlaintext, or remove externalAccess',
+      'fix: remove acceptsPlaintext\n  or:  remove externalAccess',
     );
     expect(() => declare(plaintext)).not.toThrow();
   });
@@ -114,7 +114,7 @@ describe('external access', () => {
   ])('corrects %j', (wrong, corrected) => {
     const create = (options: object) => PostgresExternalAccess.nodePort({ host, nodePort: 30032, ...options });
     const [[prop, value]] = Object.entries(corrected);
-    expect(() => create(wrong)).toThrow(new RegExp(`Write ${prop}: '?${value}`));
+    expect(() => create(wrong)).toThrow(new RegExp(`fix: ${prop}: '?${value}`));
     expect(declare({ externalAccess: create(corrected) }).find('Service', 'db-external').spec.type).toBe('NodePort');
   });
 });

@@ -73,7 +73,7 @@ test('a slot without a stated limit is refused, because it can fill the disk', (
       database: existing(chart, MANAGE).addDatabase('orders'),
       tables: ['public.orders'],
     });
-  }, /retains the write-ahead log \(WAL\).*retainedWal: Size/);
+  }, /retains the write-ahead log \(WAL\)(.|\n )*retainedWal: Size/);
   expect(warningsOf(() => captured(MANAGE))).toEqual([]);
 });
 

@@ -61,7 +61,10 @@ test('the connector and the CronJob of a capture get the server', () => {
 });
 
 test.each<[Partial<PostgresAdmin>, RegExp]>([
-  [{ host: 'postgres://master:hunter2@primary.example.com:5432/x' }, /admin.host(?!.*hunter2).*'primary.example.com'/],
+  [
+    { host: 'postgres://master:hunter2@primary.example.com:5432/x' },
+    /admin.host(?!.*hunter2)(.|\n )*'primary.example.com'/,
+  ],
   [{ port: 70000 }, /admin.port.*from 1 to 65535/],
   [{ addresses: ['10.1.0.5'] }, /admin.addresses.*CIDR/],
 ])('admin with %j is refused', (admin, message) => {

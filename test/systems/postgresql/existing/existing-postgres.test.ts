@@ -175,13 +175,13 @@ describe('in reads and writes', () => {
 
   test('a delivery needs the statement that the server keeps its commits', () => {
     expect(() => Testing.synth(stream({}, Sink.idempotent))).toThrow(
-      /db\/orders.* can lose .*keepsAcknowledgedWrites: true/,
+      /db\/orders.* can lose (.|\n )*keepsAcknowledgedWrites: true/,
     );
     expect(JSON.stringify(Testing.synth(stream(STATED, Sink.idempotent)))).toContain('"name":"PGUSER","valueFrom"');
   });
 
   test('transactions need the statement that the server prepares them', () => {
-    expect(() => stream(STATED, Sink.transactional)).toThrow('Write preparesTransactions: true');
+    expect(() => stream(STATED, Sink.transactional)).toThrow('fix: preparesTransactions: true');
     expect(() => Testing.synth(stream({ ...STATED, preparesTransactions: true }, Sink.transactional))).not.toThrow();
   });
 });
@@ -212,7 +212,7 @@ test.each<[string, () => unknown, string]>([
     () => existing(shop(), MANAGE).addDatabase('my-app'),
     "addDatabase('my_app')",
   ],
-  ['a database with a slash', () => existing(shop(), CONNECT).addDatabase('a/b'), "Write addDatabase('orders')"],
+  ['a database with a slash', () => existing(shop(), CONNECT).addDatabase('a/b'), "fix: addDatabase('orders')"],
   [
     'an import',
     () => existing(shop(), MANAGE).addDatabase('orders', { importFrom: { host: HOST } }),

@@ -21,8 +21,8 @@ function synth(staging: Environment, production: Environment = {}): string {
 }
 
 test('two environments on one server need their own databases and users', () => {
-  expect(() => synth({})).toThrow(/production\/db manages this database.*addDatabase\('staging_orders'\)/);
-  expect(() => synth({ database: 'staging_orders' })).toThrow(/manages this user.*addUser\('staging-web'\)/);
+  expect(() => synth({})).toThrow(/production\/db manages this database(.|\n )*addDatabase\('staging_orders'\)/);
+  expect(() => synth({ database: 'staging_orders' })).toThrow(/manages this user(.|\n )*addUser\('staging-web'\)/);
   expect(() => synth({ database: 'staging_orders', user: 'staging-web' })).not.toThrow();
 });
 

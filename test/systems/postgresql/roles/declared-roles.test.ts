@@ -69,8 +69,8 @@ describe.each<[string, () => IPostgresCluster]>([
 
   test.each<[object, string, object]>([
     [{ connectionLimit: 0 }, '{ connectionLimit: 20 }', { connectionLimit: 20 }],
-    [{ memberOf: ['postgres'] }, 'no user can be a member of postgres. Remove it', {}],
-    [{ memberOf: ['report'] }, 'report is a user, whose grants its members would get. Remove it', {}],
+    [{ memberOf: ['postgres'] }, 'no user can be a member of postgres\n  fix: remove it', {}],
+    [{ memberOf: ['report'] }, 'report is a user, whose grants its members would get\n  fix: remove it', {}],
     [{ memberOf: ['cdk8s_data_setup'] }, 'no user can be a member of cdk8s_data_setup', {}],
   ])('is refused with %j, and accepted with its fix', (options, error, fixed) => {
     expect(() => cluster().addUser('report', options)).toThrow(error);

@@ -8,6 +8,7 @@ import {
   PostgresClusterProps,
   PostgresVersion,
 } from '../../../../src';
+import { problemsOf } from '../../../messages';
 import { warningsOf } from '../../../workloads/training/declare';
 
 const version = PostgresVersion.V18;
@@ -32,7 +33,7 @@ function declare(mebibytes: number | undefined, props: Partial<PostgresClusterPr
 
 function warningOf(mebibytes: number | undefined, props: Partial<PostgresClusterProps> = {}): string | undefined {
   const warnings = warningsOf(() => declare(mebibytes, props));
-  return warnings.split('\n').find((line) => line.includes('max_connections'));
+  return problemsOf(warnings).find((line) => line.includes('max_connections'));
 }
 
 const connectionsOf = (db: PostgresCluster) => db._plan.components[0].settings!.max_connections;
@@ -50,13 +51,13 @@ test.each<[string, number, Partial<PostgresClusterProps>, string | undefined]>([
 
 test('more declared connections than fit get a warning, with a number that ends it', () => {
   expect(warningOf(2048, { config: { max_connections: '1000' } })).toMatch(
-    /killed for memory. Raise resources.memory, or write config: { max_connections: '400' }/,
+    /killed for memory\n {2}fix: raise resources.memory\n {2}or: {2}config: { max_connections: '400' }/,
   );
   expect(warningOf(2048, { config: { max_connections: '400' } })).toBeUndefined();
 });
 
 test('shared buffers that leave too little for the sessions are named as the cause', () => {
-  expect(warningOf(256, { config: { shared_buffers: '190MB' } })).toContain("Remove config['shared_buffers']");
+  expect(warningOf(256, { config: { shared_buffers: '190MB' } })).toContain("fix: remove config['shared_buffers']");
 });
 
 test.each<[string, number | undefined, Partial<PostgresClusterProps>]>([

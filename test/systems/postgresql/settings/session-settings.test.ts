@@ -15,13 +15,13 @@ const CALLS: [string, (db: IPostgresCluster, config: Config) => unknown][] = [
 
 describe.each(CALLS)('the config of %s', (call, add) => {
   test.each<[object, string, Config]>([
-    [{ statement_timeout: '5m' }, "Write statement_timeout: '5min'", { statement_timeout: '5min' }],
-    [{ statment_timeout: '1s' }, "Did you mean 'statement_timeout'?", { statement_timeout: '1s' }],
-    [{ TimeZone: 'UTC' }, "Write 'timezone'", { timezone: 'UTC' }],
-    [{ search_path: "'a, b'" }, "Write search_path: 'a, b'", { search_path: 'a, b' }],
-    [{ shared_buffers: '1GB' }, "doesn't allow it for a user or a database. Remove it", {}],
+    [{ statement_timeout: '5m' }, "fix: statement_timeout: '5min'", { statement_timeout: '5min' }],
+    [{ statment_timeout: '1s' }, "fix: did you mean 'statement_timeout'?", { statement_timeout: '1s' }],
+    [{ TimeZone: 'UTC' }, "fix: write 'timezone'", { timezone: 'UTC' }],
+    [{ search_path: "'a, b'" }, "fix: search_path: 'a, b'", { search_path: 'a, b' }],
+    [{ shared_buffers: '1GB' }, "doesn't allow it for a user or a database\n  fix: remove it", {}],
     [{ enable_self_join_elimination: 'off' }, 'it needs PostgreSQL 18', {}],
-    [{ role: 'postgres' }, 'it follows from the grants. Remove it', {}],
+    [{ role: 'postgres' }, 'it follows from the grants\n  fix: remove it', {}],
   ])('refuses %j, and accepts its fix', (config, error, fixed) => {
     const { db } = declare();
     expect(() => add(db, config as Config)).toThrow(`c/db: ${call}.config`);

@@ -19,8 +19,8 @@ test.each([
     'ALTER ROLE sets synchronous_commit',
   ],
   ['ALTER USER CURRENT_USER SET /* fast */ synchronous_commit=0', 'ALTER USER sets synchronous_commit to 0'],
-  ['ALTER SYSTEM SET fsync = off', 'also refuses it in initSql. Remove the statement'],
-  ['ALTER DATABASE shop SET full_page_writes TO false', 'also refuses it in initSql. Remove the statement'],
+  ['ALTER SYSTEM SET fsync = off', 'also refuses it in initSql\n  fix: remove the statement'],
+  ['ALTER DATABASE shop SET full_page_writes TO false', 'also refuses it in initSql\n  fix: remove the statement'],
   [`DO $$ BEGIN ${ASYNCHRONOUS}; END $$`, 'ALTER DATABASE sets'],
   [
     "DO $x$ BEGIN EXECUTE format('ALTER DATABASE %I SET synchronous_commit = ''off''', current_database()); END $x$",
@@ -66,11 +66,11 @@ test('a commit that waits only for the primary is refused if there are standbys'
 test('each fix ends the warning or the error', () => {
   const sql = 'CREATE UNLOGGED TABLE carts (id int)';
   expect(warnings(sql)).toEqual([
-    expect.stringContaining('Remove UNLOGGED, or write guarantees: { keepsAcknowledgedWrites: false }'),
+    expect.stringContaining('fix: remove UNLOGGED\n  or:  guarantees: { keepsAcknowledgedWrites: false }'),
   ]);
   expectAcceptableError(
     (acceptedRisks) => warnings(ASYNCHRONOUS, { acceptedRisks }),
-    /Remove the statement.*or write guarantees: { keepsAcknowledgedWrites: false }/,
+    /fix: remove the statement.*\n {2}or: {2}guarantees: { keepsAcknowledgedWrites: false }/,
   );
   expect(warnings(sql.replace('UNLOGGED', ''))).toEqual([]);
   const guarantees = { survives: Failure.NONE, keepsAcknowledgedWrites: false };

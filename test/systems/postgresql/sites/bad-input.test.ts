@@ -91,7 +91,7 @@ test.each<[string, () => unknown, string]>([
   [
     'an identity of another cloud',
     () => pair(primary, { sites: [EAST, { ...WEST, store: AZURE }], platform: EKS }),
-    'Give the site west a remoteAccess',
+    'fix: give the site west a remoteAccess',
   ],
 ])('%s is refused', (_, declare, error) => {
   expect(declare).toThrow(error);

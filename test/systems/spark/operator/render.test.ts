@@ -145,14 +145,14 @@ test.each<[string, Partial<BatchJobProps>, string]>([
   [
     'a deadline',
     { deadline: Duration.hours(1) },
-    'deadline: it is not supported with spark-operator, because a SparkApplication has no limit for the time of a run. Remove operator',
+    'deadline: it is not supported with spark-operator, because a SparkApplication has no limit for the time of a run\n  fix: remove operator',
   ],
   [
     'a recovery point',
     { guarantees: { recoveryPoint: Duration.hours(1) } },
-    'Remove operator, or remove guarantees.recoveryPoint',
+    'fix: remove operator\n  or:  remove guarantees.recoveryPoint',
   ],
-  ['Volcano on an operator without it', { queue: volcano }, 'Write volcano: true where the SparkOperator is declared'],
+  ['Volcano on an operator without it', { queue: volcano }, 'fix: volcano: true where the SparkOperator is declared'],
   [
     'a Kueue without the integration',
     { queue: Kueue.existing({ version: '0.19.2' }).queue('reports') },
@@ -161,7 +161,7 @@ test.each<[string, Partial<BatchJobProps>, string]>([
   [
     'Kueue with dynamic allocation',
     { queue: kueue, maxExecutors: 4 },
-    'Remove maxExecutors, or use a queue of Volcano',
+    'fix: remove maxExecutors\n  or:  use a queue of Volcano',
   ],
   ['a suspended run in Kueue', { queue: kueue, suspended: true }, 'kueue decides when work in its queues starts'],
   [

@@ -200,8 +200,8 @@ describe('queues', () => {
     expect(() =>
       rendered('workers', operator, { queue: Kueue.existing({ version: '0.19.2' }).queue('research') }),
     ).toThrow(
-      'training/mnist: queue: got kubeflow.org/tfjob in research, a queue of kueue, expected a kind that kueue can suspend: batch/job, jobset.x-k8s.io/jobset, trainer.kubeflow.org/trainjob. ' +
-        "Write frameworks: ['batch/job', 'jobset.x-k8s.io/jobset', 'trainer.kubeflow.org/trainjob', 'kubeflow.org/tfjob'] where kueue is declared, or remove the queue",
+      'training/mnist: queue: got kubeflow.org/tfjob in research, a queue of kueue, expected a kind that kueue can suspend: batch/job, jobset.x-k8s.io/jobset, trainer.kubeflow.org/trainjob\n  ' +
+        "fix: frameworks: ['batch/job', 'jobset.x-k8s.io/jobset', 'trainer.kubeflow.org/trainjob', 'kubeflow.org/tfjob'] where kueue is declared\n  or:  remove the queue",
     );
     for (const kueue of [
       Kueue.existing({ version: '0.18.6' }),
@@ -305,7 +305,7 @@ describe('a plan that does not come from a TrainingJob is refused', () => {
     expect(() =>
       tfJob('research/mnist', { ...planned(), components: [component] }, 'training-operator 1.9.4', false),
     ).toThrow(
-      'research/mnist: operator: got training-operator 1.9.4 for tensorflow, expected a training job. Remove operator',
+      'research/mnist: operator: got training-operator 1.9.4 for tensorflow, expected a training job\n  fix: remove operator',
     );
   });
 
@@ -320,7 +320,7 @@ describe('a plan that does not come from a TrainingJob is refused', () => {
         false,
       ),
     ).toThrow(
-      'research/mnist: framework: got the role looker for a TFJob, expected one of chief, evaluator, ps, worker. Remove operator',
+      'research/mnist: framework: got the role looker for a TFJob, expected one of chief, evaluator, ps, worker\n  fix: remove operator',
     );
   });
 });

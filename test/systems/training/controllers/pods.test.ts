@@ -49,7 +49,7 @@ describe.each(CONTROLLERS)('a %s', (_, operator) => {
 });
 
 test('a Job with several roles needs a shell', () => {
-  expect(() => rendered('servers', undefined, { shell: false })).toThrow('Add sh to the image');
+  expect(() => rendered('servers', undefined, { shell: false })).toThrow('fix: add sh to the image');
 });
 
 test.each([

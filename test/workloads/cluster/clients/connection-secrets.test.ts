@@ -183,7 +183,7 @@ test.each([
     { secret: { name: 'wiki', keys: { a: '{user}' } } },
     'got the placeholder {user} in secret.keys, expected one of {host}, {port}, {username}',
   ],
-  [{ plaintext: true }, 'Write acceptsPlaintext: true and acceptedRisks: [Risk.accept(Rule.SECURITY_ENCRYPTED,'],
+  [{ plaintext: true }, 'fix: acceptsPlaintext: true and acceptedRisks: [Risk.accept(Rule.SECURITY_ENCRYPTED,'],
 ])('the options %j are refused', (options, message) => {
   const chart = shop();
   expect(() => postgres(chart).addDatabase('orders').grantRead(deployment(chart), options)).toThrow(message);
@@ -196,7 +196,7 @@ test("two grants can't give one variable or one key different values", () => {
   const secret = { name: 'wiki', keys: { name: '{database}' } };
   orders.grantRead(wiki, { url: 'DATABASE_URL', secret });
   expect(() => pages.grantRead(wiki, { url: 'DATABASE_URL' })).toThrow(
-    "Use another name than 'DATABASE_URL' in this grant",
+    "fix: use another name than 'DATABASE_URL' in this grant",
   );
   expect(() => pages.grantRead(wiki, { secret })).toThrow(
     'another grant writes another value to the key name of the Secret wiki',
@@ -207,7 +207,7 @@ describe('connections without TLS', () => {
   test.each([postgres, valkey])('are a risk that must be accepted', (declare) => {
     const chart = shop();
     declare(chart, { acceptsPlaintext: true });
-    expect(() => Testing.synth(chart)).toThrow(/not encrypted.*[Rr]emove acceptsPlaintext/);
+    expect(() => Testing.synth(chart)).toThrow(/not encrypted(.|\n )*[Rr]emove acceptsPlaintext/);
   });
 
   test('reach PostgreSQL only as a declared user', () => {
@@ -261,7 +261,7 @@ describe('a login to Valkey without a user name', () => {
   test('is a risk that must be accepted', () => {
     const [unknown, unaccepted] = [shop(), shop()];
     expect(() => valkey(unknown).grantFullAccess(deployment(unknown), { passwordOnly: true })).toThrow(
-      'Write acceptsPasswordOnly: true and acceptedRisks',
+      'fix: acceptsPasswordOnly: true and acceptedRisks',
     );
     valkey(unaccepted, { acceptsPasswordOnly: true });
     expect(() => Testing.synth(unaccepted)).toThrow('that send no user name have all permissions of the administrator');
@@ -333,14 +333,14 @@ describe('a chart that reads the login of Kafka from a Secret', () => {
     const chart = shop();
     const edits = kafka(chart).addTopic('edits', { partitions: 1 });
     expect(() => edits.grantProduce(deployment(chart), { secret: { name: 'wiki-kafka', keys } })).toThrow(
-      "'wiki' has a certificate. Write user: cluster.addUser('wiki', { authentication: KafkaAuthentication.scram() })",
+      "'wiki' has a certificate\n  fix: user: cluster.addUser('wiki', { authentication: KafkaAuthentication.scram() })",
     );
   });
 });
 
 test.each([
   ['${password}', /becomes a dollar sign and the password/],
-  ['${encodedPassword}', /rite \{encodedPassword\} for the password alone/],
+  ['${encodedPassword}', /fix: write \{encodedPassword\} for the password alone/],
   ['${host} ${PASSWORD} {password}', /^$/],
 ])('the text %s is kept, with a warning if a password looks like a variable', (text, warning) => {
   const chart = shop();

@@ -67,7 +67,7 @@ test('a second cluster needs a prefix, and the printed fix is accepted', () => {
     return driver(chart);
   };
   expect(() => declare(false)).toThrow(
-    "Write .withOptions({ variablePrefix: 'BI_' }) after this entry of reads or writes",
+    "fix: .withOptions({ variablePrefix: 'BI_' }) after this entry of reads or writes",
   );
   expect(declare(true)).toMatchObject({ PGHOST: 'db-rw.shop.svc', BI_PGHOST: 'bi-rw.shop.svc' });
 });
@@ -92,7 +92,7 @@ describe('exactly-once delivery', () => {
   test('in transactions needs prepared transactions in PostgreSQL', () => {
     const [without, prepared] = [shop(), shop()];
     expect(() => enrich(without, Sink.transactional(postgres(without).addDatabase('orders')))).toThrow(
-      "Write config: { max_prepared_transactions: '100' } on the cluster",
+      "fix: config: { max_prepared_transactions: '100' } on the cluster",
     );
     enrich(
       prepared,
@@ -122,5 +122,5 @@ test.each([
     chart,
     postgres(chart, { operator, replicas: 2, guarantees: { keepsAcknowledgedWrites: false } }).addDatabase('orders'),
   );
-  expect(() => Testing.synth(chart)).toThrow(/db\/orders.* can lose .*keepsAcknowledgedWrites: true/);
+  expect(() => Testing.synth(chart)).toThrow(/db\/orders.* can lose (.|\n )*keepsAcknowledgedWrites: true/);
 });

@@ -49,7 +49,7 @@ function warnings(grant: Grant, settings: Settings): string[] {
 
 /** Returns the settings with the change that a warning asks for. */
 function withFix(settings: Settings, warning: string): Settings {
-  const [, off, on] = / off with (.+) in .*\. Write (.+), with the files/.exec(warning)!;
+  const [, off, on] = / off with (.+) in .*\n {2}fix: write (.+), with the files/.exec(warning)!;
   if (Array.isArray(settings)) return settings.map((word) => word.replace(off, on));
   const lines = Object.entries(settings).map(([name, value]) => `${name}=${value}`.replace(off, on));
   return Object.fromEntries(lines.map((line) => line.split(/=(.*)/s)));
@@ -101,7 +101,7 @@ test('the warning has no password, and its fix for a client without TLS works', 
   const url = (host: string) => ({ REDIS_URL: `redis://web:secret@${host}:6379` });
   expect(warnings(GRANTS.valkey, url('cache'))).toEqual([
     'shop/cache: Deployment web: its container main turns TLS off with redis:// in the variable REDIS_URL, but cache.shop.svc is declared ' +
-      'with TLS only. Write rediss://, with the files in /etc/valkey/cache. If the client has no TLS, write acceptsPlaintext: true and ' +
+      'with TLS only\n  fix: write rediss://, with the files in /etc/valkey/cache. If the client has no TLS, write acceptsPlaintext: true and ' +
       "acceptedRisks: [Risk.accept(Rule.SECURITY_ENCRYPTED, 'the chart has no setting for TLS')] on the cluster, and connect to plaintextHost",
   ]);
   const grant: Grant = (chart, web) => valkey(chart, ACCEPTS_PLAINTEXT).grantFullAccess(web);

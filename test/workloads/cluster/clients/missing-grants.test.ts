@@ -30,7 +30,7 @@ describe('a workload without the grant', () => {
   test('causes a warning with a fix that works', () => {
     expect(warnings(site(READS_SECRET).chart)).toEqual([
       'shop/db: Deployment worker: its container main reads the Secret site-db, but the workload has no grant, so it lacks the files and the ' +
-        "network policies. Give it the grant too. In a chart, add 'worker' to workloads, or write workloads: ['*']",
+        "network policies\n  fix: give it the grant too. In a chart, add 'worker' to workloads\n  or:  workloads: ['*']",
     ]);
     expect(warnings(site(READS_SECRET, {}, ['*']).chart)).toEqual([]);
   });
@@ -100,7 +100,7 @@ describe('an init container of a granted workload', () => {
     };
     expect(warnings(declare(false))).toEqual([
       `shop/db: Deployment schema: its container create ${use}, but the grant does not reach that container, so it lacks the files and ` +
-        "variables. Repeat the grant with containers: ['create']",
+        "variables\n  fix: repeat the grant with containers: ['create']",
     ]);
     expect(warnings(declare(true))).toEqual([]);
   });

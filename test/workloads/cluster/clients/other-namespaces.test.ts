@@ -170,7 +170,7 @@ test.each<[string, Partial<KafkaClusterProps>, (declared: ReturnType<typeof decl
     'sharing without secretSync',
     { secretSync: undefined },
     ({ events, finance }) => events.share(events.addUser('a'), finance),
-    'Write secretSync: SecretSync.externalSecrets()',
+    'fix: secretSync: SecretSync.externalSecrets()',
   ],
   [
     'sharing a user of another cluster',
@@ -200,13 +200,13 @@ test.each<[string, Partial<KafkaClusterProps>, (declared: ReturnType<typeof decl
     'a refresh every 30 s',
     {},
     () => SecretSync.externalSecrets({ refreshEvery: Duration.seconds(30) }),
-    'Write Duration.minutes(1)',
+    'fix: Duration.minutes(1)',
   ],
   [
     'a system in upper case',
     {},
     ({ finance }) => new SharedUser(finance, 'events', { ...SHARED, system: 'Kafka' }),
-    "Write system: 'kafka'",
+    "fix: system: 'kafka'",
   ],
 ])('%s is an error', (_, props, wrong, text) => {
   const declared = declare(props);

@@ -282,8 +282,8 @@ describe('egress rules', () => {
 
 describe('a server without TLS or a login', () => {
   test.each([
-    [PLAINTEXT, /security\/encrypted: connections to the server are not encrypted.*Rule.SECURITY_ENCRYPTED/],
-    [{ login: undefined }, /security\/authenticated: the user 'wiki' connects to the server without credentials/],
+    [PLAINTEXT, /connections to the server are not encrypted.*\[security\/encrypted\](.|\n )*Rule.SECURITY_ENCRYPTED/],
+    [{ login: undefined }, /the user 'wiki' connects to the server without credentials.*\[security\/authenticated\]/],
   ])('needs an accepted risk: %j', (props, error) => {
     const chart = shop();
     existing(chart, props).grantFullAccess(deployment(chart));
@@ -343,14 +343,14 @@ test('a ConfigMap stands for the system, with its accepted risks', () => {
 });
 
 test.each<[string, (chart: Chart) => unknown, string | RegExp]>([
-  ['a port in the host', (chart) => existing(chart, { host: `${HOST}:6380` }), `Write host: '${HOST}'`],
+  ['a port in the host', (chart) => existing(chart, { host: `${HOST}:6380` }), `fix: host: '${HOST}'`],
   [
     'a URL as the host',
     (chart) => existing(chart, { host: `rediss://:hunter2@${HOST}/0` }),
-    /got a URL, .* Write host: 'cache.example.com'$/,
+    /got a URL, .*\n {2}fix: host: 'cache.example.com'$/,
   ],
-  ['no CA', (chart) => existing(chart, { ca: undefined }), 'Write ca: ServerCa.publicRoots()'],
-  ['a CA without TLS', (chart) => existing(chart, { plaintext: true }), 'Remove ca or plaintext'],
+  ['no CA', (chart) => existing(chart, { ca: undefined }), 'fix: ca: ServerCa.publicRoots()'],
+  ['a CA without TLS', (chart) => existing(chart, { plaintext: true }), 'fix: remove ca or plaintext'],
   ['a sidecar', (chart) => existing(chart, { pods: { sidecars: [{ name: 'a', image: 'a:1' }] } }), 'has only Jobs'],
   ['a path as PEM', () => ServerCa.fromPem('ca.pem'), 'has no certificate'],
   ['a key in PEM', () => ServerCa.fromPem(`${PEM}-----BEGIN PRIVATE KEY-----`), 'has a private key'],
@@ -363,7 +363,7 @@ test.each<[string, (chart: Chart) => unknown, string | RegExp]>([
   [
     'two user names',
     (chart) => existing(chart, { login: { secret: secret('a'), username: 'a', usernameKey: 'b' } }),
-    'Remove one',
+    'fix: remove one',
   ],
   [
     'a name with a space',
@@ -373,7 +373,7 @@ test.each<[string, (chart: Chart) => unknown, string | RegExp]>([
   [
     'two passwords',
     (chart) => existing(chart).addUser('a', { login: { secret: secret('a') }, passwordSecret: secret('b') }),
-    'Remove one',
+    'fix: remove one',
   ],
   [
     'a plaintext grant',

@@ -3,6 +3,7 @@ import * as cdk8s from 'cdk8s';
 import * as plus from 'cdk8s-plus-27';
 import { OwnEngine } from './own-engine';
 import * as library from '../../../../src';
+import { fixesOf } from '../../../messages';
 
 /**
  * In all values, a text that begins with `=` is code, and an object with the key `$` is a call of that function with
@@ -100,13 +101,13 @@ function applyPatch(work: library.DataCluster, { kinds, path, value }: Patch): v
   target?.addJsonPatch(value === undefined ? cdk8s.JsonPatch.remove(path) : cdk8s.JsonPatch.add(path, value));
 }
 
-const RULE_ERROR = /^\s*\[shop\/(\w+)\] ([a-z]+\/[a-z-]+): (.*?)\. ([A-Z].*?)(?: \(after the patch of .*\))?$/;
+const RULE_ERROR = /^shop\/(\w+): (.*?)(?: \(after the patch of .*\))? \[([a-z]+\/[a-z-]+)\]\n/;
 
 function readErrors(lines: string[]): Outcome {
   const errors = lines.flatMap((line) => {
-    const [, id, rule, problem, fixes] = RULE_ERROR.exec(line) ?? [];
+    const [, id, problem, rule] = RULE_ERROR.exec(line) ?? [];
     if (!rule) return [];
-    const alternatives = (fixes[0].toLowerCase() + fixes.slice(1)).split(', or ');
+    const alternatives = fixesOf(line);
     return [{ id, rule, problem, alternatives, isOfPatch: alternatives.includes('remove the patch') }];
   });
   return { errors, refusal: lines.find((line) => !RULE_ERROR.test(line)) };
@@ -124,7 +125,7 @@ export function synthesize(program: Program): Outcome {
 function synthesizeOnce(program: Program): Outcome {
   try {
     const constructs = declare(program).node.findAll();
-    const lines = constructs.flatMap(({ node }) => node.validate().map((error) => `[${node.path}] ${error}`));
+    const lines = constructs.flatMap(({ node }) => node.validate());
     return readErrors(lines);
   } catch (error: any) {
     return { errors: [], refusal: error.message };

@@ -68,11 +68,14 @@ function settingPath(situation: Situation): string {
 
 const GUARANTEES: Reading[] = [
   [
-    /^(?:set|lower the guarantee to|raise the guarantee to) (survives|keeps\w+|serves\w+|delivery|recovery\w+): (\S+)$/,
-    ([name, code]) => ({ [`work.guarantees.${name}`]: `=${code}` }),
+    /^guarantees: \{ ([^{}]*) \}$/,
+    ([props]) =>
+      Object.fromEntries(
+        props.split(', ').map((prop) => [`work.guarantees.${prop.split(': ')[0]}`, `=${prop.split(': ')[1]}`]),
+      ),
   ],
   [
-    /^accept the risk: acceptedRisks: \[(.*)\]$/,
+    /^acceptedRisks: \[(.*)\]$/,
     // The reader replaces the placeholder with a reason.
     ([risk], { program }) => ({
       'work.acceptedRisks': [...(program.work.acceptedRisks ?? []), `=${risk.replace("'why'", "'only a test'")}`],
@@ -87,7 +90,7 @@ const PLATFORM: Reading[] = [
     ([zones]) => ({ 'platform.zones': `=${zones}` }),
   ],
   [
-    /^write (Platform.*)\.applyTo\(app\) or (Platform.*)\.applyTo\(app\) before the first chart$/,
+    /^(Platform.*)\.applyTo\(app\) or (Platform.*)\.applyTo\(app\) before the first chart$/,
     (calls) => calls.map((call) => ({ platform: `=${call.replace('...', "'eastus'")}` })),
   ],
   [/^raise the .*, and write (\w+): (\S+) in the platform$/, ([name, code]) => ({ [`platform.${name}`]: `=${code}` })],
@@ -107,15 +110,16 @@ const PLATFORM: Reading[] = [
 
 const PROPS: Reading[] = [
   [
-    /^(?:write|add) (replicas|pooler\.replicas|controllers|replicationFactor|parallelism|checkpointEvery|queue|login|operator|spot): ((?:(?!, and |\.\.\.).)*)$/,
+    /^(replicas|controllers|replicationFactor|parallelism|checkpointEvery|queue|login|operator|spot): ((?:(?!, and |(?<=: \d+), |\.\.\.).)*)$/,
     ([name, code], { program }) => ({
       [name === 'spot' && program.work.application ? 'work.application.spot' : `work.${name}`]: `=${code}`,
     }),
   ],
-  [/^write threadsPerPod: (\d+)$/, ([threads]) => ({ 'work.application.threadsPerPod': Number(threads) })],
-  [/^write backup: \{ store: (.*?\)) \}$/, ([store]) => ({ 'work.backup': { store: `=${store}` } })],
+  [/^pooler: \{ replicas: (\d+) \}$/, ([pods]) => ({ 'work.pooler.replicas': Number(pods) })],
+  [/^threadsPerPod: (\d+)$/, ([threads]) => ({ 'work.application.threadsPerPod': Number(threads) })],
+  [/^backup: \{ store: ([^)]*\)) \}$/, ([store]) => ({ 'work.backup': { store: `=${store}` } })],
   [
-    /^write backup\.speed: (\S+) if you measure that for backups and restores$/,
+    /^backup: \{ speed: (\S+) \} if you measure that for backups and restores$/,
     ([code]) => ({ 'work.backup.speed': `=${code}` }),
   ],
   [
@@ -161,7 +165,7 @@ const PROPS: Reading[] = [
 
 const PROCESSORS: Reading[] = [
   [
-    /^write state: (ObjectStore\.\w+\([^)]*\)), and release: '1' unless it has an operator(?:, so that a standby JobManager can take over)?$/,
+    /^state: (ObjectStore\.\w+\([^)]*\)), and release: '1' unless it has an operator(?:, so that a standby JobManager can take over)?$/,
     ([store], { program }) => ({
       'work.state': `=${fillIn(store)}`,
       ...(!program.work.operator && { 'work.release': '1' }),
@@ -178,7 +182,7 @@ const PROCESSORS: Reading[] = [
       }),
     }),
   ],
-  [/^write Source\.external\(\.\.\., \{ replayable: true \}\) if/, () => ({ 'work.reads.0.replayable': true })],
+  [/^Source\.external\(\.\.\., \{ replayable: true \}\) if/, () => ({ 'work.reads.0.replayable': true })],
   [
     /^read from a cluster with keepsAcknowledgedWrites: true$/,
     () => ({ 'others.events.guarantees.keepsAcknowledgedWrites': true }),
@@ -203,12 +207,12 @@ const PROCESSORS: Reading[] = [
 
 const SHARED_VOLUMES: Reading[] = [
   [
-    /^(?:use a PVC with|write access:) (ClaimAccess\.[A-Z_]+)/,
+    /^(?:use a PVC with|access:) (ClaimAccess\.[A-Z_]+)/,
     ([access], situation) => ({ [`${sharedVolume(situation)}.access`]: `=${access}` }),
   ],
   [/^use an object store$/, (_, situation) => ({ [sharedVolume(situation)]: BUCKET })],
   [
-    /^write storageClass: (.*)$/,
+    /^storageClass: (.*)$/,
     ([classes], situation) =>
       (classes.match(/'[\w-]+'/g) ?? ["'efs-sc'"]).map((name) => ({
         [`${sharedVolume(situation)}.storageClass`]: `=${name}`,
@@ -218,7 +222,7 @@ const SHARED_VOLUMES: Reading[] = [
 
 const TRAININGS: Reading[] = [
   [
-    /^write checkpoints: Checkpoints\.claim\('<claim>', \{ every: (\S+), takes: (\S+) \}\)(.*)$/,
+    /^checkpoints: Checkpoints\.claim\('<claim>', \{ every: (\S+), takes: (\S+) \}\)(.*)$/,
     ([every, takes, others]) => {
       const options = { every: `=${every}`, takes: `=${takes}` };
       const calls = [
@@ -306,7 +310,8 @@ export function carryOut(program: Program, error: PrintedError, alternative: str
         .map((changes) => withChanges(program, other ? moveChanges(changes, error.id) : changes));
     }
   }
-  const [, first, rest] = /^(.*?), and (?!release: )(.*)$/.exec(alternative) ?? [];
+  const [, first, rest] =
+    /^(.*?)(?:, and (?!release: )(?:write (?=\w+: ))?|(?<=^\w+: \d+), )(.*)$/.exec(alternative) ?? [];
   if (!first) throw new Error('no reader can carry it out');
   return carryOut(program, error, first).flatMap((changed) => carryOut(changed, error, rest));
 }

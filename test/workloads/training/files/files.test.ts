@@ -161,7 +161,9 @@ describe('a folder', () => {
     const folder = folderWith({ 'train.py': '' });
     symlinkSync(folderWith({ 'data.py': '' }), join(folder, 'shared'));
     symlinkSync('missing', join(folder, 'broken'));
-    expect(() => declare(directory(folder))).toThrow("broken can't be read (ENOENT). Remove it, or add it to exclude");
+    expect(() => declare(directory(folder))).toThrow(
+      "broken can't be read (ENOENT)\n  fix: remove it\n  or:  add it to exclude",
+    );
     expect(pathsOf(declare(directory(folder, { exclude: ['broken'] })))).toEqual(['shared/data.py', 'train.py']);
   });
 
@@ -229,7 +231,7 @@ describe('a folder', () => {
   test('must not include the manifests, which would change it with each synthesis', () => {
     const folder = folderWith({ 'train.py': '' });
     const inApp = (props: Props) => declare(props, research(new App({ outdir: join(folder, 'out/dist') })));
-    expect(() => inApp(directory(folder))).toThrow("or add 'out/dist' to exclude");
+    expect(() => inApp(directory(folder))).toThrow("or:  add 'out/dist' to exclude");
     expect(pathsOf(inApp(directory(folder, { exclude: ['out/dist'] })))).toEqual(['train.py']);
     expect(pathsOf(inApp(directory(folder, { exclude: ['out'] })))).toEqual(['train.py']);
   });
@@ -242,7 +244,7 @@ describe('a folder', () => {
     });
     expect(() => declare(directory(folder))).toThrow(
       'research/words: files: they need 2,349 KiB, but a ConfigMap holds 1,024 KiB. ' +
-        'The largest are weights.pt (2,048 KiB), data/words.csv (300 KiB), train.py (1 KiB). Omit files with the option exclude',
+        'The largest are weights.pt (2,048 KiB), data/words.csv (300 KiB), train.py (1 KiB)\n  fix: omit files with the option exclude',
     );
     expect(pathsOf(declare(directory(folder, { exclude: ['weights.pt'] })))).toEqual(['data/words.csv', 'train.py']);
   });
@@ -257,13 +259,13 @@ test('files can fill the ConfigMap to its last byte, and then need server-side a
 
 test.each<[string, () => Props, string]>([
   ['a missing folder', () => directory('no-such-folder'), "no-such-folder can't be read (ENOENT)"],
-  ['a file as a folder', () => directory(__filename), '(ENOTDIR). Write the path of a folder'],
+  ['a file as a folder', () => directory(__filename), '(ENOTDIR)\n  fix: write the path of a folder'],
   ['a folder of hidden files', () => directory(folderWith({ '.env': '' })), 'has no files'],
   ['a negated pattern', () => directory('trainer', { exclude: ['!*.py'] }), 'none of which begins with !'],
   ['a path above the working directory', () => texts({ '../train.py': '' }), "got '../train.py'"],
   ['an absolute path', () => texts({ '/train.py': '' }), "got '/train.py'"],
-  ['a line break in a path', () => texts({ 'a\n644 b c': '' }), 'Rename the file'],
-  ['a path twice', () => ({ files: [...SCRIPT.files!, ...SCRIPT.files!] }), 'train.py is declared twice.'],
+  ['a line break in a path', () => texts({ 'a\n644 b c': '' }), 'fix: rename the file'],
+  ['a path twice', () => ({ files: [...SCRIPT.files!, ...SCRIPT.files!] }), 'train.py is declared twice\n'],
   [
     'a file in a file',
     () => texts({ 'a': '', 'a.py': '', 'a/b': '' }),
@@ -281,9 +283,9 @@ describe('a script that is none of the files', () => {
     });
 
   test.each([
-    ['python trainer/train.py', /trainer\/train.py is none of them. Write 'train.py'/],
-    ['./start.sh', /Write '.\/bin\/start.sh'/],
-    ['torchrun --nnodes 1 pretrain.py', /Add it to files, or write its absolute path in the image/],
+    ['python trainer/train.py', /trainer\/train.py is none of them\n {2}fix: write 'train.py'/],
+    ['./start.sh', /fix: write '.\/bin\/start.sh'/],
+    ['torchrun --nnodes 1 pretrain.py', /fix: add it to files\n {2}or: {2}write its absolute path in the image/],
   ])('is refused, unless the risk is accepted: %s', (line, error) => {
     expectAcceptableError((risks) => starting(line, risks), error);
   });

@@ -107,6 +107,6 @@ test('check says that a removed statement drops nothing', () => {
 test('two statements that set the same option of a table are refused', () => {
   const forTwoTables = [set('gc_grace_seconds = 1', 'notes'), set('gc_grace_seconds = 1')];
   expect(() => schemaChange(forTwoTables, [set('default_time_to_live = 60'), set('default_time_to_live = 0')])).toThrow(
-    /two statements set default_time_to_live of the table users.*Remove the first one/,
+    /two statements set default_time_to_live of the table users(.|\n )*remove the first one/,
   );
 });

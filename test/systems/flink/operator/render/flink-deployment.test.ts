@@ -95,7 +95,7 @@ test("settings of the operator become settings of its processors, and Flink's ow
   };
   expect(deployment({}, {}, { settings }).flinkConfiguration).toMatchObject(settings);
   expect(() => deployment({}, {}, { settings: { 'state.backend.type': 'hashmap' } })).toThrow(
-    "FlinkOperator.existing: settings['state.backend.type']: got 'hashmap', expected a non-empty text for a setting below kubernetes.operator. Move settings of Flink to config of the StreamProcessor",
+    "FlinkOperator.existing: settings['state.backend.type']: got 'hashmap', expected a non-empty text for a setting below kubernetes.operator\n  fix: move settings of Flink to config of the StreamProcessor",
   );
 });
 
@@ -293,7 +293,7 @@ describe('the processor is refused', () => {
       {},
       { version: FlinkVersion.V2_3_0 },
       {},
-      'version: got flink 2.3.0, expected a version that flink-operator 1.15.0 supports: 1.15, 1.16, 1.17, 1.18, 1.19, 1.20, 2.0, 2.1, 2.2. Use Flink 2.2 or another version of the operator, or remove operator',
+      'version: got flink 2.3.0, expected a version that flink-operator 1.15.0 supports: 1.15, 1.16, 1.17, 1.18, 1.19, 1.20, 2.0, 2.1, 2.2\n  fix: use Flink 2.2 or another version of the operator\n  or:  remove operator',
     ],
     [
       'with state and Flink 2 in standalone mode',
@@ -321,7 +321,7 @@ describe('the processor is refused', () => {
       { upgrade: Savepoint.to('r8') },
       {},
       {},
-      'upgrade: it is not supported with flink-operator 1.15.0, which stops the job and restores its state at each change. Remove upgrade',
+      'upgrade: it is not supported with flink-operator 1.15.0, which stops the job and restores its state at each change\n  fix: remove upgrade',
     ],
     [
       'with persistent volumes for its workers',

@@ -249,7 +249,7 @@ describe('the cluster is refused', () => {
     [
       'with an image',
       { image: 'registry.example.com/kafka:4.3.1' },
-      'image: it is not supported with strimzi, which generates its own. Remove image or operator',
+      'image: it is not supported with strimzi, which generates its own\n  fix: remove image or operator',
     ],
     ['with a cluster ID', { clusterId: 'MkU3OEVBNTcwNTJENDM2Qg' }, 'clusterId: it is not supported with strimzi'],
     [
@@ -287,7 +287,7 @@ describe('the cluster is refused', () => {
     [
       'with a name that is too long for the names that Strimzi derives from it',
       { clusterName: 'events-of-the-whole-shop' },
-      'which Strimzi derives from it, expected at most 63. Shorten events-of-the-whole-shop to 23 characters',
+      'which Strimzi derives from it, expected at most 63\n  fix: shorten events-of-the-whole-shop to 23 characters',
     ],
     [
       'with a label that Strimzi sets itself',
@@ -344,7 +344,7 @@ describe('a patch', () => {
     const { cluster, objects } = declare();
     cluster.object('Kafka', 'events').addJsonPatch(JsonPatch.replace('/spec/kafka/config/min.insync.replicas', '1'));
     expect(objects).toThrow(
-      "guarantees/contradiction: Kafka events: spec.kafka.config['min.insync.replicas'] is patched, but it follows from config",
+      "Kafka events: spec.kafka.config['min.insync.replicas'] is patched, but it follows from config, and the rules check only that declaration (after the patch of Kafka events) [guarantees/contradiction]",
     );
   });
 

@@ -46,6 +46,6 @@ test("the sidecar's Python finds the check of the archive's owner, beside the fi
 
 test('a PYTHONPATH of the instances is refused with backups, because it would replace that of the sidecar', () => {
   const pods = { environment: { PYTHONPATH: '/opt/functions' } };
-  expect(() => declare({ ...OPERATED, backup: { store: STORE }, pods })).toThrow('Remove PYTHONPATH');
+  expect(() => declare({ ...OPERATED, backup: { store: STORE }, pods })).toThrow('fix: remove PYTHONPATH');
   expect(() => declare({ ...OPERATED, pods })).not.toThrow();
 });

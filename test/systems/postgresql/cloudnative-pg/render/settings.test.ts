@@ -27,20 +27,20 @@ test.each<[Config, Config]>([
 test.each<[Config, string, Config]>([
   [
     { min_wal_size: '1GB', max_wal_size: '1GB' },
-    "Write min_wal_size: '512MB'",
+    "fix: min_wal_size: '512MB'",
     { min_wal_size: '512MB', max_wal_size: '1GB' },
   ],
-  [{ max_wal_size: '64MB' }, "Write min_wal_size: '32MB'", { min_wal_size: '32MB', max_wal_size: '64MB' }],
-  [{ min_wal_size: '6GB' }, "Write min_wal_size: '2560MB'", { min_wal_size: '2560MB' }],
+  [{ max_wal_size: '64MB' }, "fix: min_wal_size: '32MB'", { min_wal_size: '32MB', max_wal_size: '64MB' }],
+  [{ min_wal_size: '6GB' }, "fix: min_wal_size: '2560MB'", { min_wal_size: '2560MB' }],
   [{ wal_log_hints: 'off' }, 'rewind a former primary', {}],
-  [{ wal_level: 'MINIMAL' }, 'Remove it', {}],
+  [{ wal_level: 'MINIMAL' }, 'fix: remove it', {}],
   [{ 'app.tenant.id': '1' }, 'only one dot', { 'app.tenant_id': '1' }],
   [{ 'app.2fa': 'on' }, 'no digit after it', {}],
   [{ ssl_ecdh_curve: 'prime256v1' }, 'refuses clusters that set it', {}],
   [{ 'pg_failover_slots.primary_dsn': 'host=a' }, 'refuses clusters that set it', {}],
   [
     { 'pg_failover_slots.drop_extra_slots': 'on' },
-    "Add hot_standby_feedback: 'on'",
+    "fix: add hot_standby_feedback: 'on'",
     { 'pg_failover_slots.drop_extra_slots': 'on', 'hot_standby_feedback': 'on' },
   ],
   [{ allow_alter_system: 'on' }, 'overwrites it with off', { allow_alter_system: 'off' }],
@@ -68,12 +68,12 @@ test('an extension that is listed twice is written once', () => {
 
 describe('the pooler', () => {
   test.each<[Config, string]>([
-    [{ stats_users: 'monitor' }, 'refuses a Pooler with this setting. Remove it'],
-    [{ query_wait_timout: '30' }, "Write 'query_wait_timeout'"],
+    [{ stats_users: 'monitor' }, 'refuses a Pooler with this setting\n  fix: remove it'],
+    [{ query_wait_timout: '30' }, "fix: write 'query_wait_timeout'"],
     [{ auth_type: 'scram-sha-256' }, 'keep the superuser and removed users out'],
     [{ client_tls_sslmode: 'disable' }, 'follows from acceptsPlaintext'],
     [{ server_tls_sslmode: 'require' }, 'must verify the server'],
-    [{ server_reset_query: 'RESET\nALL' }, 'Write it in one line'],
+    [{ server_reset_query: 'RESET\nALL' }, 'fix: write it in one line'],
   ])('refuses %j', (config, error) => {
     expect(() => poolerParameters(config)).toThrow(error);
   });

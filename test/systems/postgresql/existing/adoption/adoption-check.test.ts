@@ -11,8 +11,8 @@ test.each<[string, unknown, string]>([
   ['an owner with the name of a group', { adopt: { owner: 'crm_owner' } }, 'RENAME TO old_crm_owner'],
   ['a kept object without its kind', { adopt: { ...adopt, keep: ['public.totals'] } }, "keep: ['view public.totals']"],
   ['a kept object with a line break', { adopt: { ...adopt, keep: ['view a\nb'] } }, 'adopt.keep: got'],
-  ['a locale', { adopt, locale: 'C' }, 'Remove locale'],
-  ['initSql', { adopt, initSql: ['SELECT'] }, 'Remove initSql'],
+  ['a locale', { adopt, locale: 'C' }, 'fix: remove locale'],
+  ['initSql', { adopt, initSql: ['SELECT'] }, 'fix: remove initSql'],
 ])('%s is refused', (_, options, message) => {
   expect(() => existing(shop(), MANAGE).addDatabase('crm', options as PostgresDatabaseOptions)).toThrow(message);
 });
@@ -22,7 +22,7 @@ test('a declared cluster refuses the request', () => {
 });
 
 test('a server without an administrator refuses the request', () => {
-  expect(() => existing(shop(), CONNECT).addDatabase('crm', { adopt })).toThrow('Write admin instead of login');
+  expect(() => existing(shop(), CONNECT).addDatabase('crm', { adopt })).toThrow('fix: write admin instead of login');
 });
 
 test('only a Job with a request has the files of the adoption', () => {

@@ -89,7 +89,7 @@ test('all props that the chart supports become its values', () => {
 
 test('a prop that the chart does not support is refused', () => {
   expect(() => asked({ pods: { labels: { team: 'a' } } })).toThrow(
-    'operators/jobset: pods.labels: got {"team":"a"}, expected none, because the chart does not support it. Remove it',
+    'operators/jobset: pods.labels: got {"team":"a"}, expected none, because the chart does not support it\n  fix: remove it',
   );
 });
 

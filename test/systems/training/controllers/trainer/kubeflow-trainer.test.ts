@@ -41,13 +41,13 @@ test('all props that the chart supports become its values', () => {
 
 test('another image registry without a separate JobSet controller is refused', () => {
   expect(() => asked({ imageRegistry: 'registry.example.com' })).toThrow(
-    "operators/trainer: imageRegistry: got 'registry.example.com', expected no value without jobSet, because it does not apply to the JobSet controller in the chart. Write jobSet: new JobSetController(...)",
+    "operators/trainer: imageRegistry: got 'registry.example.com', expected no value without jobSet, because it does not apply to the JobSet controller in the chart\n  fix: jobSet: new JobSetController(...)",
   );
 });
 
 test('a prop that the chart does not support is refused', () => {
   expect(() => asked({ pods: { priorityClass: 'e' } })).toThrow(
-    'operators/trainer: pods.priorityClass: got "e", expected none, because the chart does not support it. Remove it',
+    'operators/trainer: pods.priorityClass: got "e", expected none, because the chart does not support it\n  fix: remove it',
   );
 });
 

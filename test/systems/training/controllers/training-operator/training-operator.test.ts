@@ -88,7 +88,7 @@ test('settings for the pods become a patch of the Deployment', () => {
 
 test("props that the project's folder does not support are refused", () => {
   expect(() => asked({}, 'training')).toThrow(
-    "operators/training: namespaceName: got 'training', expected 'kubeflow', because the project's folder manifests/overlays/standalone uses this namespace. Write namespaceName: 'kubeflow'",
+    "operators/training: namespaceName: got 'training', expected 'kubeflow', because the project's folder manifests/overlays/standalone uses this namespace\n  fix: namespaceName: 'kubeflow'",
   );
   expect(() => asked({ imageRegistry: 'registry.example.com' })).toThrow(
     "operators/training: imageRegistry: got 'registry.example.com', expected none, because the project's folder defines the images",
