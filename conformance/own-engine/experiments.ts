@@ -6,13 +6,13 @@ import { parseAllDocuments } from 'yaml';
 import { BASELINE, releasedManifests } from '../../test/released/releases';
 import { example } from '../api/examples';
 import { LocalCluster } from '../harness/cluster/cluster';
+import { expected } from '../harness/guarantees/broken';
+import { onlyGrantedPodsConnect } from '../harness/guarantees/stranger';
 import { KubeObject } from '../harness/kubernetes/api';
 import { namespaceOf, removeAtOnce } from '../harness/kubernetes/namespace';
 import { rolledOut, rolloutRestart } from '../harness/kubernetes/rollout';
 import { isReady } from '../harness/kubernetes/status';
 import { poll } from '../harness/poll';
-import { expected } from '../harness/guarantees/broken';
-import { onlyGrantedPodsConnect } from '../harness/guarantees/stranger';
 import { Figures, seconds } from '../harness/record';
 
 /** The name of the example, and its namespace. */

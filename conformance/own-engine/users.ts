@@ -1,10 +1,10 @@
 // The experiment with the users of an engine. Its manifests are applied without pruning, as by kubectl.
 import { declareStore, STORE_NAMESPACE } from './store';
+import { expected } from '../harness/guarantees/broken';
 import { Api, KubeObject } from '../harness/kubernetes/api';
 import { namespaceOf, removeAtOnce } from '../harness/kubernetes/namespace';
 import { isReady } from '../harness/kubernetes/status';
 import { poll } from '../harness/poll';
-import { expected } from '../harness/guarantees/broken';
 import { Figures, seconds } from '../harness/record';
 
 const PATIENCE = { seconds: 180 };

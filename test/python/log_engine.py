@@ -14,7 +14,15 @@ from cdk8s_data import (
     PortAccess,
     Replication,
 )
-from cdk8s_plus_27 import ContainerProps, ContainerResources, Deployment, EnvValue, Handler, MemoryResources, Probe
+from cdk8s_plus_27 import (
+    ContainerProps,
+    ContainerResources,
+    Deployment,
+    EnvValue,
+    Handler,
+    MemoryResources,
+    Probe,
+)
 
 IMAGE = "registry.example.com/log:1.0.0"
 

@@ -84,7 +84,7 @@ export function remainingConflicts(conflicts: ConflictPlan[], guarantees: Guaran
   return conflicts.filter(({ guarantee }) => {
     if (guarantee.startsWith('survives')) return guarantees.survives !== Failure.NONE;
     if (guarantee === 'keepsAcknowledgedWrites' || guarantee === 'servesDuringMaintenance')
-      return guarantees[guarantee];
+      {return guarantees[guarantee];}
     return true;
   });
 }

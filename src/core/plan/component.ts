@@ -1,17 +1,17 @@
-import { ProbePlan, TerminationPlan } from './probe';
-import { SidecarPlan } from './sidecar';
-import { JobPlan } from './job';
-import { CloudIdentity } from './identity';
 import { ContainerPlan, VariablePlan } from './container';
+import { CloudIdentity } from './identity';
+import { JobPlan } from './job';
 import { DestinationPlan } from './network';
 import { ObjectStoreRequest } from './object-store';
 import { PlacementPlan } from './placement';
 import { PodOptions } from './pod';
 import { PortPlan } from './port';
 import { PreparePlan } from './prepare';
+import { ProbePlan, TerminationPlan } from './probe';
 import { ProgramPlan } from './program';
 import { RanksPlan } from './ranks';
 import { ResourcePlan } from './resources';
+import { SidecarPlan } from './sidecar';
 import { SweepPlan } from './sweep';
 import { UpdatePlan } from './update';
 import {

@@ -18,9 +18,9 @@ import { ShareOptions } from '../../workloads/cluster/clients/share-options';
 import { TLS_FLAG } from '../../workloads/cluster/clients/tls-requirement';
 import { ClusterProps, DevelopmentClusterProps } from '../../workloads/cluster/cluster-props';
 import { DataCluster } from '../../workloads/cluster/data-cluster';
-import { asClusterEngine } from '../../workloads/cluster/library-engine';
 import { declaredContents } from '../../workloads/cluster/declared-contents';
 import { MemberSize, withDevelopmentDefaults } from '../../workloads/cluster/development';
+import { asClusterEngine } from '../../workloads/cluster/library-engine';
 
 /** memory.ts derives a heap of 384 MiB. The suites run with these values. */
 const DEVELOPMENT_SIZE: MemberSize = { cpuMillis: 200, memoryMebibytes: 1152 };

@@ -19,8 +19,8 @@ import { serviceDnsNames } from '../../render/builtin/names';
 import { passwordsTask } from '../../render/builtin/tasks/passwords';
 import { clusterCertificate } from '../../workloads/cluster/clients/credentials';
 import { PlanRequest } from '../../workloads/cluster/engine';
-import { memberDnsNames } from '../../workloads/cluster/members/addresses';
 import { LibraryEngine } from '../../workloads/cluster/library-engine';
+import { memberDnsNames } from '../../workloads/cluster/members/addresses';
 import { backupEdits } from '../../workloads/store/backup-edits';
 
 /** Apache Cassandra: one ring in one datacenter. */

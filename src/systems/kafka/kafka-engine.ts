@@ -53,8 +53,8 @@ import { serviceDnsNames } from '../../render/builtin/names';
 import { clusterCertificate } from '../../workloads/cluster/clients/credentials';
 import { storageOf } from '../../workloads/cluster/data-storage';
 import { PlanRequest, StorageRequest } from '../../workloads/cluster/engine';
-import { memberAddresses, memberDnsNames } from '../../workloads/cluster/members/addresses';
 import { LibraryEngine } from '../../workloads/cluster/library-engine';
+import { memberAddresses, memberDnsNames } from '../../workloads/cluster/members/addresses';
 
 /** Options that only affect the files of the members and the Jobs of this library. */
 const BUILTIN_OPTIONS = ['image', 'clusterId', 'memberSubjects'] as const;

@@ -55,9 +55,9 @@ import { encryptedHosts } from '../../workloads/cluster/clients/tls-requirement'
 import { checkPlaintext, ACCEPT_PLAINTEXT } from '../../workloads/cluster/clients/url';
 import { ClusterProps, DevelopmentClusterProps } from '../../workloads/cluster/cluster-props';
 import { DataCluster } from '../../workloads/cluster/data-cluster';
-import { asClusterEngine } from '../../workloads/cluster/library-engine';
 import { declaredContents } from '../../workloads/cluster/declared-contents';
 import { MemberSize, withDevelopmentDefaults } from '../../workloads/cluster/development';
+import { asClusterEngine } from '../../workloads/cluster/library-engine';
 
 const DEVELOPMENT_SIZE: MemberSize = { cpuMillis: 50, memoryMebibytes: 256 };
 

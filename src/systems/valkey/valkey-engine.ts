@@ -26,8 +26,8 @@ import { serviceDnsNames } from '../../render/builtin/names';
 import { clusterCertificate } from '../../workloads/cluster/clients/credentials';
 import { removalEdits } from '../../workloads/cluster/cluster-declaration';
 import { PlanRequest } from '../../workloads/cluster/engine';
-import { memberDnsNames } from '../../workloads/cluster/members/addresses';
 import { LibraryEngine } from '../../workloads/cluster/library-engine';
+import { memberDnsNames } from '../../workloads/cluster/members/addresses';
 import { backupEdits } from '../../workloads/store/backup-edits';
 
 export const DEFAULT_MEMORY_BYTES = 1024 * MIB;

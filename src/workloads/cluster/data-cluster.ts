@@ -219,9 +219,9 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
   }
 
   /**
-   * Connects a workload to a cluster with your own engine. It gets network access, and the variables `<SYSTEM>_HOST` and
-   * `<SYSTEM>_PORT`. Depending on the engine, it also gets a password in `<SYSTEM>_USERNAME` and `<SYSTEM>_PASSWORD`, or
-   * a certificate in `<SYSTEM>_CERT_FILE` and `<SYSTEM>_KEY_FILE`, and `<SYSTEM>_CA_FILE`.
+   * Connects a workload to a cluster with your own engine. It gets network access, and the variables `<SYSTEM>_HOST`
+   * and `<SYSTEM>_PORT`. Depending on the engine, it also gets a password in `<SYSTEM>_USERNAME` and
+   * `<SYSTEM>_PASSWORD`, or a certificate in `<SYSTEM>_CERT_FILE` and `<SYSTEM>_KEY_FILE`, and `<SYSTEM>_CA_FILE`.
    * @param workload any workload that takes grants
    * @throws for the library's engines, whose constructs have grants
    */

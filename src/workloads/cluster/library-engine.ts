@@ -8,7 +8,9 @@ export interface RequestWithOptions<Options> extends PlanRequest {
   readonly options: Options;
 }
 
-/** An engine of this library. Unlike a user's, it writes the whole plan, and the commands have a model of its system. */
+/**
+ * An engine of this library. Unlike a user's, it writes the whole plan, and the commands have a model of its system.
+ */
 export interface LibraryEngine<Options = any> {
   readonly isOfLibrary: true;
   readonly options: Options;

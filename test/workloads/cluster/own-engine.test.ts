@@ -352,7 +352,7 @@ describe('pods and imageRegistry', () => {
     ]) {
       expect(pod.nodeSelector).toEqual({ pool: 'storage' });
       for (const { image } of [...pod.containers, ...(pod.initContainers ?? [])])
-        expect(image).toMatch(/^mirror.example.com\/all\//);
+        {expect(image).toMatch(/^mirror.example.com\/all\//);}
     }
     expect(warnings()).toBe('');
   });
@@ -444,7 +444,7 @@ describe('a client with a password', () => {
     const { name } = spec.containers[0].volumeMounts.find(({ mountPath }: any) => mountPath === '/etc/clients/web');
     expect(spec.volumes.find((volume: any) => volume.name === name).secret.secretName).toBe('journal-web-password');
     for (const pod of [spec, podOf(cluster)])
-      expect(variablesOf(pod.containers[0]).ADMIN_PASSWORD).toEqual(passwordOf('admin'));
+      {expect(variablesOf(pod.containers[0]).ADMIN_PASSWORD).toEqual(passwordOf('admin'));}
     expect(variablesOf(jobOf(cluster, 'passwords').spec.template.spec.containers[0]).SECRETS).toBe(
       'journal-admin-password\njournal-web-password\njournal-bi-password\n',
     );

@@ -6,9 +6,9 @@ import { COUNTING_RULES } from '../../../core/guarantees/edits';
 import { fix } from '../../../core/guarantees/fix';
 import { Rule } from '../../../core/guarantees/rule';
 import { optionEdit, removalEdits } from '../../../workloads/cluster/cluster-declaration';
-import { RequestWithOptions } from '../../../workloads/cluster/library-engine';
 import { DataStorage } from '../../../workloads/cluster/data-storage';
 import { PlanRequest } from '../../../workloads/cluster/engine';
+import { RequestWithOptions } from '../../../workloads/cluster/library-engine';
 
 type KafkaEdits = PropEdits<RequestWithOptions<KafkaOptions>>;
 

@@ -14,7 +14,10 @@ export interface ClientUser {
  * `DataCluster._manageUsers()` or `ExistingCluster.manageUsers()`.
  */
 export interface ClientProtocol<User extends ClientUser> {
-  /** The short name of the certificate that the members show to clients. Undefined for an existing system, and without TLS. */
+  /**
+   * The short name of the certificate that the members show to clients. Undefined for an existing system, and without
+   * TLS.
+   */
   readonly serverCertificate?: string;
   /** Names that users can't have, because the cluster uses them for its own Secrets and logins. */
   readonly reservedUsers: string[];

@@ -11,8 +11,8 @@ import { fullHeadlessName } from '../members/addresses';
  */
 export interface EngineClient {
   /**
-   * Its name: at most 63 lower-case letters, digits and hyphens. With `Credentials.CERTIFICATE` it is the common name of
-   * its certificate.
+   * Its name: at most 63 lower-case letters, digits and hyphens. With `Credentials.CERTIFICATE` it is the common name
+   * of its certificate.
    */
   readonly userName: string;
   /** Whether it may only read. */
@@ -41,7 +41,9 @@ export class EngineRequest {
   public readonly replicas: number;
   /** The DNS name of the Service for clients. */
   public readonly host: string;
-  /** The memory that the cluster's `resources` reserve for each server, if they have any. Size caches and heaps by it. */
+  /**
+   * The memory that the cluster's `resources` reserve for each server, if they have any. Size caches and heaps by it.
+   */
   public readonly memory?: Size;
   /** The size of the cluster's `storage`. */
   public readonly storageSize: Size;
@@ -82,8 +84,8 @@ export class EngineRequest {
   }
 
   /**
-   * Returns a random password of 40 letters and digits for `env`, such as that of the administrator. A Job creates it once
-   * in the Secret `<cluster>-<name>-password`. No client can have this name.
+   * Returns a random password of 40 letters and digits for `env`, such as that of the administrator. A Job creates it
+   * once in the Secret `<cluster>-<name>-password`. No client can have this name.
    * @param name lower-case letters, digits and hyphens
    */
   public generatedPassword(name: string): EnvValue {

@@ -29,8 +29,8 @@ export interface EngineSpec {
   /** The numeric user and group of all containers, never 0. The volumes belong to this group. */
   readonly runAsUser: number;
   /**
-   * How clients log in. `PASSWORD` needs a `setupJob`, and `CERTIFICATE` needs `tlsPath`. With `NONE`, each cluster must
-   * accept the risk `Rule.SECURITY_AUTHENTICATED`.
+   * How clients log in. `PASSWORD` needs a `setupJob`, and `CERTIFICATE` needs `tlsPath`. With `NONE`, each cluster
+   * must accept the risk `Rule.SECURITY_AUTHENTICATED`.
    */
   readonly credentials: Credentials;
   /**
@@ -43,8 +43,8 @@ export interface EngineSpec {
   readonly statefulSets: EngineStatefulSet[];
   /**
    * The container of a Job that creates the users of `request.clients`, and drops all others. A new Job runs whenever
-   * the clients change, and replaces the earlier ones. It starts with the servers, and is repeated for more than an hour
-   * while it fails. It needs a `command`.
+   * the clients change, and replaces the earlier ones. It starts with the servers, and is repeated for more than an
+   * hour while it fails. It needs a `command`.
    *
    * It has `ca.crt` in `tlsPath`, and with `Credentials.CERTIFICATE` also the servers' certificate and key.
    * @default - none: the system has no users
@@ -148,8 +148,8 @@ export interface EngineContainer {
    */
   readonly env?: Record<string, EnvValue>;
   /**
-   * The texts of read-only files, by absolute path. All containers of the pod see them. They are in a ConfigMap, so they
-   * must not contain secrets. A change restarts the pods.
+   * The texts of read-only files, by absolute path. All containers of the pod see them. They are in a ConfigMap, so
+   * they must not contain secrets. A change restarts the pods.
    * @default - none
    */
   readonly files?: Record<string, string>;
@@ -198,8 +198,8 @@ export interface EnginePort {
  */
 export enum PortAccess {
   /**
-   * Admitted clients, through the Service with the cluster's name, and all that `PEERS` admits. The first such port is in
-   * the clients' variables.
+   * Admitted clients, through the Service with the cluster's name, and all that `PEERS` admits. The first such port is
+   * in the clients' variables.
    */
   CLIENTS = 'clients',
   /** The pods of all StatefulSets of the cluster, and its setup Job. */

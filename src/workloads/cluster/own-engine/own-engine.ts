@@ -64,7 +64,7 @@ function checkTypes(path: string, spec: EngineSpec): void {
   const library = definedLibrary();
   const shape = { takes: { spec: 'EngineSpec' }, needs: 1 };
   if (library)
-    checkCall(library, { path, type: 'EngineSpec', callee: 'return', method: 'engine', shape, args: [spec] });
+    {checkCall(library, { path, type: 'EngineSpec', callee: 'return', method: 'engine', shape, args: [spec] });}
 }
 
 /**
@@ -124,7 +124,9 @@ function resolveSetupTask(
   return task;
 }
 
-/** Writes how the pods replicate into their StatefulSets, for `survives` and `check`. The pod templates stay the same. */
+/**
+ * Writes how the pods replicate into their StatefulSets, for `survives` and `check`. The pod templates stay the same.
+ */
 export function annotateGroups(workload: PlannedWorkload, plan: WorkloadPlan): void {
   plan.groups.forEach(({ components: _, ...group }, at) => {
     const { metadata } = workload.object('StatefulSet', podOwnerName(plan, plan.components[at]));
