@@ -15,7 +15,10 @@ const EXAMPLES: Readonly<Record<string, string>> = {
   Construct: 'chart',
   Cpu: 'Cpu.millis(500)',
   Duration: 'Duration.minutes(10)',
+  EnvValue: "EnvValue.fromValue('...')",
+  Handler: "Handler.fromCommand(['...'])",
   ISecret: "Secret.fromSecretName(chart, '...', '...')",
+  Probe: "Probe.fromCommand(['...'])",
   Size: 'Size.gibibytes(4)',
 };
 

@@ -291,7 +291,7 @@ test('Prometheus scrapes the port for monitoring', () => {
 
 test.each<[string, Change, string]>([
   ['a misspelled field', server({ readinessProbe: Probe.fromTcpSocket() } as object), 'container.readinessProbe'],
-  ['a text in place of an EnvValue', server({ env: { A: 'a' as any } }), "env['A']"],
+  ['a text in place of an EnvValue', server({ env: { A: 'a' as any } }), "EnvValue.fromValue('...')"],
   ['a missing field', () => ({ runAsUser: undefined }), 'runAsUser'],
   ['root', () => ({ runAsUser: 0 }), 'must not be root'],
   ['no port for clients', member({ ports: [] }), 'none of them has a port for clients'],
@@ -351,8 +351,9 @@ describe('pods and imageRegistry', () => {
       ...['setup', 'passwords'].map((task) => jobOf(cluster, task).spec.template.spec),
     ]) {
       expect(pod.nodeSelector).toEqual({ pool: 'storage' });
-      for (const { image } of [...pod.containers, ...(pod.initContainers ?? [])])
-        {expect(image).toMatch(/^mirror.example.com\/all\//);}
+      for (const { image } of [...pod.containers, ...(pod.initContainers ?? [])]) {
+        expect(image).toMatch(/^mirror.example.com\/all\//);
+      }
     }
     expect(warnings()).toBe('');
   });
@@ -443,8 +444,9 @@ describe('a client with a password', () => {
     const { metadata, spec } = jobOf(cluster).spec.template;
     const { name } = spec.containers[0].volumeMounts.find(({ mountPath }: any) => mountPath === '/etc/clients/web');
     expect(spec.volumes.find((volume: any) => volume.name === name).secret.secretName).toBe('journal-web-password');
-    for (const pod of [spec, podOf(cluster)])
-      {expect(variablesOf(pod.containers[0]).ADMIN_PASSWORD).toEqual(passwordOf('admin'));}
+    for (const pod of [spec, podOf(cluster)]) {
+      expect(variablesOf(pod.containers[0]).ADMIN_PASSWORD).toEqual(passwordOf('admin'));
+    }
     expect(variablesOf(jobOf(cluster, 'passwords').spec.template.spec.containers[0]).SECRETS).toBe(
       'journal-admin-password\njournal-web-password\njournal-bi-password\n',
     );
@@ -567,9 +569,19 @@ describe('a client', () => {
     expect(() => cluster.admitClient(web(cluster, 'reader'), { readOnly: true })).toThrow('all of them can write');
   });
 
-  test.each(['member', 'admin'])("can't have the name %s of a certificate or a generated password", (id) => {
-    const cluster = logWithUsers();
-    expect(() => cluster.admitClient(web(cluster, id))).toThrow('which the cluster uses itself');
+  test.each<[string, string, Change | undefined]>([
+    ['member', 'a certificate', undefined],
+    ['admin', 'a generated password', () => ({ reservedUsers: [] })],
+    ['root', 'a common system user', undefined],
+    ['dba', "the engine's reservedUsers", () => ({ reservedUsers: ['dba'] })],
+  ])("can't have the name %s of %s, and the error names a userName that it can have", (name, _, change) => {
+    const cluster = logWithUsers({}, change);
+    const client = web(cluster, name);
+    for (const options of [{}, { userName: name }]) {
+      expect(() => cluster.admitClient(client, options)).toThrow(`{ userName: '${name}-app' }`);
+    }
+    cluster.admitClient(client, { userName: `${name}-app` });
+    expect(usersFileOf(cluster)).toContain(`${name}-app rw`);
   });
 
   test("of the library's engines needs a grant", () => {

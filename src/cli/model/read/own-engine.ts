@@ -13,7 +13,7 @@ import { DecidingField } from '../../../support/model/verdict';
 import { decidingField } from '../../../support/model/words';
 
 /*
- * A system that a user's engine of `DataCluster` runs. Its replication is taken from the engine's plan, and its pods
+ * A system that a user's engine of `DataCluster` runs. Its replication is taken from an annotation, and its pods
  * and volumes from the manifests.
  */
 

@@ -239,18 +239,19 @@ export class ClusterUsers<User extends ClientUser> {
 
   private addForWorkload({ construct: { node }, userName: name }: Grantee): User {
     const what = `grant(${node.path})`;
+    const { formatUserOption = (other: string) => `{ user: cluster.addUser('${other}') }` } = this.protocol;
     if (this.users.has(name)) {
       this.refuse({
         what,
         got: `the user '${name}' for it, which ${this.clients.findWorkloadOfUser(name) ?? 'addUser()'} already uses`,
         expected: 'a separate user for each workload, unless one is shared explicitly',
-        change: `write { user: cluster.addUser('${name}-2') }, or the one that grants returned before`,
+        change: `write ${formatUserOption(`${name}-2`)}, or the one that grants returned before`,
       });
     }
     checkUserName(this.cluster.node.path, name, this.protocol.reservedUsers, {
       what,
       got: 'a workload whose ID is used as the user name ',
-      formatDeclaration: (other) => `{ user: cluster.addUser('${other}') }`,
+      formatDeclaration: formatUserOption,
     });
     return this.protocol.addUser(name);
   }

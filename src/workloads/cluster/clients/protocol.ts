@@ -31,6 +31,8 @@ export interface ClientProtocol<User extends ClientUser> {
   readonly logsInByCertificate?: boolean;
   /** Declares a user for a workload, if its grant names no user. */
   addUser(name: string): User;
+  /** Returns the option of a grant that names its user, for messages, unless that is `user`. */
+  formatUserOption?(name: string): string;
   /** The port that accepts the credentials of a user. */
   port(user?: User): number;
   /**

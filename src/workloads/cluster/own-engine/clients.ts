@@ -12,13 +12,17 @@ import {
   resolveGrantVariables,
   setGrantVariables,
 } from '../clients/client-variables';
-import { ClusterUsers } from '../clients/cluster-users';
+import { checkUserName, ClusterUsers } from '../clients/cluster-users';
 import { PUBLIC_CERTIFICATE, STANDARD_KEYS } from '../clients/credentials';
 import { AdmitClientOptions, AdmitPodsOptions } from '../clients/grant-options';
 import { ClientProtocol, ClientUser } from '../clients/protocol';
 import { encryptedHosts, TLS_FLAG } from '../clients/tls-requirement';
 
 type ManageUsers = (protocol: ClientProtocol<ClientUser>) => ClusterUsers<ClientUser>;
+
+const COMMON_SYSTEM_USERS = ['admin', 'default', 'root'];
+
+const formatUserOption = (name: string) => `{ userName: '${name}' }`;
 
 /**
  * The clients of an engine that a user has written. They get network access, the address, and a password or a
@@ -27,6 +31,7 @@ type ManageUsers = (protocol: ClientProtocol<ClientUser>) => ClusterUsers<Client
 export class OwnEngineClients {
   private readonly users: ClusterUsers<ClientUser>;
   private readonly address: { readonly host: string; readonly port: string };
+  private readonly reservedUsers: string[];
   private readonly hasTls: boolean;
   private readonly hasPasswords: boolean;
   private readonly usersByName = new Map<string, ClientUser>();
@@ -45,10 +50,21 @@ export class OwnEngineClients {
     this.address = { host, port: String(port) };
     this.hasTls = spec.tlsPath !== undefined;
     this.hasPasswords = spec.credentials === Credentials.PASSWORD;
+    const { reservedUsers = spec.setupJob ? COMMON_SYSTEM_USERS : [] } = spec;
+    this.reservedUsers = [
+      ...new Set([
+        ...reservedUsers,
+        ...passwords,
+        ...plan.certificates.map(({ name }) => name),
+        'ca',
+        PUBLIC_CERTIFICATE,
+      ]),
+    ];
     this.users = manageUsers({
       tls: { hosts: encryptedHosts(plan), switches: [TLS_FLAG] },
       serverCertificate: plan.certificates[0]?.name,
-      reservedUsers: [...plan.certificates.map(({ name }) => name), 'ca', PUBLIC_CERTIFICATE, ...passwords],
+      reservedUsers: this.reservedUsers,
+      formatUserOption,
       morePorts,
       logsInByCertificate: spec.credentials === Credentials.CERTIFICATE,
       addUser: (name) => this.findOrAddUser(name),
@@ -168,6 +184,8 @@ export class OwnEngineClients {
   }
 
   private findOrAddUser(userName: string): ClientUser {
+    const origin = { what: 'userName', got: 'the name ', formatDeclaration: formatUserOption };
+    checkUserName(this.cluster.node.path, userName, this.reservedUsers, origin);
     const user =
       this.usersByName.get(userName) ??
       this.users.add(userName, {

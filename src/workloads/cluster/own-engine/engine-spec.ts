@@ -36,6 +36,8 @@ export interface EngineSpec {
   /**
    * The folder in which the servers find `tls.crt`, `tls.key` and `ca.crt`. The certificate is valid for the hosts of
    * the request, and has the common name `<cluster>.<StatefulSet>`, which no client can have.
+   *
+   * A renewal replaces the files, and restarts nothing. The servers must load them, or restart, within 14 months.
    * @default - no TLS: each cluster must accept the risk `Rule.SECURITY_ENCRYPTED`
    */
   readonly tlsPath?: string;
@@ -50,6 +52,11 @@ export interface EngineSpec {
    * @default - none: the system has no users
    */
   readonly setupJob?: EngineContainer;
+  /**
+   * The system's own users, whose names no client can have.
+   * @default - `admin`, `default` and `root`, if there is a `setupJob`
+   */
+  readonly reservedUsers?: string[];
   /**
    * Further variables of clients, with their whole names: `{ NATS_URL: 'tls://...' }`.
    * @default - only the host, the port and the credentials
