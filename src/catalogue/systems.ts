@@ -72,6 +72,11 @@ export function isLastingJob(object: KubeObject): boolean {
   return findConstructOf(object)?.components?.[labelOf(object, COMPONENT_LABEL) ?? ''] === 'Job';
 }
 
+/** Returns the name of a system for the output. */
+export function systemTitle(system: string): string {
+  return CONSTRUCTS.get(system)?.title ?? system;
+}
+
 function byName<T>(pick: (system: SystemSupport) => Record<string, T> | undefined): ReadonlyMap<string, T> {
   return new Map(SUPPORTED_SYSTEMS.flatMap((system) => Object.entries(pick(system) ?? {})));
 }

@@ -2,7 +2,7 @@
  * The rows that `access` and `check` print: the actions that one holder may take on one resource.
  */
 
-import { systemTitle } from './records';
+import { systemTitle } from '../../catalogue/systems';
 import { BUCKET_SYSTEM, Right, UnlimitedReason } from '../../core/manifests/access-record';
 import { groupByKeys } from '../../core/manifests/lookups';
 

@@ -2,7 +2,7 @@
  * Reads the records of rights from manifests, and finds the clusters and workloads that lack one.
  */
 
-import { CONSTRUCTS, findConstructOf } from '../../catalogue/systems';
+import { findConstructOf, systemTitle } from '../../catalogue/systems';
 import {
   ACCESS_RECORD_FORMAT,
   ACCESS_RECORD_LABEL,
@@ -37,11 +37,6 @@ const NO_RECORD = 'no record of rights';
 
 export function isAccessRecord(object: KubeObject): boolean {
   return object.kind === 'ConfigMap' && labelOf(object, ACCESS_RECORD_LABEL) === 'true';
-}
-
-/** Returns the name of a system for the output. */
-export function systemTitle(system: string): string {
-  return CONSTRUCTS.get(system)?.title ?? system;
 }
 
 /** Returns the subjects of manifests that are applied together, by keys that are the same in other manifests. */

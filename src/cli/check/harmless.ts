@@ -1,8 +1,8 @@
 import { Difference } from './diff/difference';
 import { Change } from './diff/manifest-diff';
 import { isUnder, Path, parseFieldPath } from './diff/path';
-import { isLibraryObject } from './systems/library-objects';
 import { at } from '../../core/manifests/value';
+import { isLibraryObject } from '../../render/builtin/library-objects';
 import { parseQuantity } from '../../render/builtin/quantity';
 
 /*

@@ -13,8 +13,8 @@ import {
   PreflightFinding,
   unreadableFinding,
 } from './finding';
-import { namespaceOf, ManifestRequirements } from './requirements';
-import { KubeObject, objectNameOf } from '../../core/manifests/kube-object';
+import { ManifestRequirements } from './requirements';
+import { KubeObject, namespaceOf, objectNameOf } from '../../core/manifests/kube-object';
 import { groupByKeys } from '../../core/manifests/lookups';
 import { asMaps } from '../../core/manifests/value';
 import { isBeingDeleted } from '../../support/model/read/health';

@@ -11,12 +11,12 @@ import {
   findingsOrPassed,
   unreadableFinding,
 } from './finding';
-import { initAndMainContainers, CRD_KIND, namespaceOf, RequiredPodSet, ManifestRequirements } from './requirements';
+import { initAndMainContainers, CRD_KIND, RequiredPodSet, ManifestRequirements } from './requirements';
 import { OPERATOR_CATALOGUE } from '../../catalogue/operators';
 import { CONSTRUCTS } from '../../catalogue/systems';
 import { formatCount } from '../../core/guarantees/words';
 import { isStandardKind } from '../../core/manifests/kinds';
-import { groupKindOf, KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
+import { groupKindOf, KubeObject, labelOf, namespaceOf, objectNameOf } from '../../core/manifests/kube-object';
 import { groupByKeys } from '../../core/manifests/lookups';
 import { at, asMaps } from '../../core/manifests/value';
 import {

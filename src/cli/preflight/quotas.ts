@@ -13,10 +13,10 @@ import {
   PreflightFinding,
   unreadableFinding,
 } from './finding';
-import { initAndMainContainers, existingPods, namespaceOf, RequiredPodSet, ManifestRequirements } from './requirements';
+import { initAndMainContainers, existingPods, RequiredPodSet, ManifestRequirements } from './requirements';
 import { chooseFix } from './volumes';
 import { formatMiBOrGiB } from '../../core/guarantees/words';
-import { KubeObject, objectNameOf } from '../../core/manifests/kube-object';
+import { KubeObject, namespaceOf, objectNameOf } from '../../core/manifests/kube-object';
 import { at, Fields, asMap, asMaps } from '../../core/manifests/value';
 import { parseQuantity } from '../../render/builtin/quantity';
 import { effectivePodRequest } from '../../support/cost/pods';

@@ -11,14 +11,15 @@ import {
   PreflightFinding,
   unreadableFinding,
 } from './finding';
-import { CRD_KIND, namespaceOf, ManifestRequirements } from './requirements';
+import { CRD_KIND, ManifestRequirements } from './requirements';
 import { chooseFix } from './volumes';
 import { EXISTING_LABEL } from '../../core/manifests/existing';
 import { isStandardKind } from '../../core/manifests/kinds';
-import { groupKindOf, KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
+import { groupKindOf, KubeObject, labelOf, namespaceOf, objectNameOf } from '../../core/manifests/kube-object';
 import { groupByKeys } from '../../core/manifests/lookups';
 import { at, asMap } from '../../core/manifests/value';
-import { INSTANCE_LABEL, MANAGED_BY_LABEL, MANAGED_BY_VALUE } from '../../render/builtin/names';
+import { isLibraryObject } from '../../render/builtin/library-objects';
+import { INSTANCE_LABEL } from '../../render/builtin/names';
 import { findCondition, isConditionTrue } from '../../support/model/read/health';
 import { readReferences, Reference } from '../../support/model/read/references';
 import { valueOrUndefined } from '../cluster/lists';
@@ -32,10 +33,6 @@ const IGNORED_KINDS = [
   'cert-manager.io/ClusterIssuer',
 ];
 
-function isOurs(object: KubeObject): boolean {
-  return labelOf(object, MANAGED_BY_LABEL) === MANAGED_BY_VALUE;
-}
-
 /**
  * Returns the references to Secrets that the manifests need. Optional ones count in this library's objects: its Jobs
  * mount passwords as optional so that one missing Secret delays no other user, but fail without it.
@@ -44,7 +41,7 @@ function usedSecrets({ inventory }: ManifestRequirements): (Reference & { readon
   return inventory.objects
     .filter((object) => !IGNORED_KINDS.includes(groupKindOf(object)))
     .flatMap((object) => readReferences(object.spec).map((reference) => ({ ...reference, object })))
-    .filter(({ kind, isOptional, object }) => kind === 'Secret' && (!isOptional || isOurs(object)));
+    .filter(({ kind, isOptional, object }) => kind === 'Secret' && (!isOptional || isLibraryObject(object)));
 }
 
 /**
@@ -81,7 +78,9 @@ function describeSecretProps(users: readonly KubeObject[], { inventory }: Manife
     .ofKind('ConfigMap')
     .filter((one) => labelOf(one, EXISTING_LABEL) === 'true')
     .map(({ data }) => data?.name);
-  const isForExisting = users.some((user) => !isOurs(user) || existing.includes(labelOf(user, INSTANCE_LABEL)));
+  const isForExisting = users.some(
+    (user) => !isLibraryObject(user) || existing.includes(labelOf(user, INSTANCE_LABEL)),
+  );
   const others = "passwordSecret, a store's secretName";
   return existing.length > 0 && isForExisting
     ? `login, admin or ca of the existing system ${formatDistinctNames(existing)}, ${others}`
@@ -103,7 +102,7 @@ export const checkSecrets: PreflightCheck = (requirements, facts) => {
       if (secretNames.value.includes(name)) return [];
       const users = references.map((one) => one.object);
       const isCertain = references.some(
-        (one) => !one.isPullSecret && (isOurs(one.object) || isStandardKind(groupKindOf(one.object))),
+        (one) => !one.isPullSecret && (isLibraryObject(one.object) || isStandardKind(groupKindOf(one.object))),
       );
       const fix = `create it, or correct its name in the program (${references[0].isPullSecret ? 'pods.imagePullSecrets' : describeSecretProps(users, requirements)})`;
       return [

@@ -1,7 +1,7 @@
 /* The namespaces, pods and PVCs that the manifests require of a cluster. */
 
 import { isClusterScoped } from '../../core/manifests/kinds';
-import { groupKindOf, KubeObject, objectNameOf } from '../../core/manifests/kube-object';
+import { groupKindOf, KubeObject, namespaceOf, objectNameOf } from '../../core/manifests/kube-object';
 import { at, Fields, isMap, asMap, asMaps } from '../../core/manifests/value';
 import { Inventory } from '../../support/model/read/inventory';
 import { toLabels } from '../../support/model/read/selectors';
@@ -64,10 +64,6 @@ export function readRequirements(manifests: readonly KubeObject[], namespace: st
     ],
     hasReleases: RELEASE_KINDS.some((kind) => inventory.ofKind(kind).length > 0),
   };
-}
-
-export function namespaceOf(object: KubeObject): string {
-  return objectNameOf(object).namespace ?? '';
 }
 
 function operatorPodSets(inventory: Inventory): RequiredPodSet[] {

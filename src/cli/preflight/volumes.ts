@@ -3,8 +3,7 @@
  */
 
 import type { PreflightFacts } from './finding';
-import { namespaceOf } from './requirements';
-import { KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
+import { KubeObject, labelOf, namespaceOf, objectNameOf } from '../../core/manifests/kube-object';
 import { INSTANCE_LABEL } from '../../render/builtin/names';
 import { valueOrUndefined } from '../cluster/lists';
 

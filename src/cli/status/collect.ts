@@ -4,11 +4,12 @@
 
 import { UnreadResource } from './report';
 import { NORMAL_SCALE_UP_REASONS } from './scale-up';
-import { ClusterView, isOurs } from './view';
+import { ClusterView } from './view';
 import { OPERATORS } from '../../catalogue/systems';
 import { groupKindOf, KubeObject } from '../../core/manifests/kube-object';
 import { at, asMaps } from '../../core/manifests/value';
 import { KNOWN_HEALTH } from '../../gitops/known-health';
+import { isLibraryObject } from '../../render/builtin/library-objects';
 import { Kubectl } from '../cluster/kubectl';
 import * as lists from '../cluster/lists';
 import {
@@ -105,7 +106,7 @@ export async function readClusterView(
   const results = await list([...REQUIRED_RESOURCES, ...OPTIONAL_RESOURCES, ...discovery.resources]);
   const readObjects = () => results.flatMap(({ answer }) => valueOrUndefined(answer) ?? []);
   // the Secrets come after the Jobs, so that those of a completed Job are listed
-  if (readObjects().some(isOurs)) results.push(...(await list(SUPPORTING_RESOURCES)));
+  if (readObjects().some(isLibraryObject)) results.push(...(await list(SUPPORTING_RESOURCES)));
   const objects = readObjects();
   const scaleUpEvents = objects.some(isUnscheduledPod) ? await listScaleUpEvents(kubectl, namespace) : [];
   const unread = results.flatMap(({ resource, answer }): UnreadResource[] => {

@@ -2,10 +2,10 @@
  * The objects that every declaration of a construct has, and the roles of the objects in a cluster.
  */
 
-import { isOurs } from './view';
 import { isLastingJob } from '../../catalogue/systems';
 import { KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
 import { at } from '../../core/manifests/value';
+import { isLibraryObject } from '../../render/builtin/library-objects';
 import { COMPONENT_LABEL, TASK_HASH_LENGTH } from '../../render/builtin/names';
 
 export function componentOf(object: KubeObject): string | undefined {
@@ -16,7 +16,7 @@ export const HASH_SUFFIX = new RegExp(`-[0-9a-f]{${TASK_HASH_LENGTH}}$`);
 
 /** Whether a Job is one of this library that applies a declaration, and then ends. */
 export function isSetupJob(job: KubeObject): boolean {
-  return isOurs(job) && HASH_SUFFIX.test(objectNameOf(job).name) && !isLastingJob(job);
+  return isLibraryObject(job) && HASH_SUFFIX.test(objectNameOf(job).name) && !isLastingJob(job);
 }
 
 export function isHeadlessService(object: KubeObject): boolean {

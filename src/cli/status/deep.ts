@@ -3,7 +3,8 @@
 import { killedProcessProblems } from './memory';
 import { StatusProblem } from './report';
 import { DeepResult, findMembers } from './system';
-import { ClusterView, findLiveDefinition, namespaceOf } from './view';
+import { ClusterView, findLiveDefinition } from './view';
+import { namespaceOf } from '../../core/manifests/kube-object';
 import {
   Fault,
   HealthCheck,

@@ -1,10 +1,11 @@
 /* Groups the objects of a cluster into the entries that `status` lists. */
 
 import { isInstalled, isMemberClaim } from './leftovers';
-import { ClusterView, isOurs, namespaceOf, ObjectGroup } from './view';
+import { ClusterView, ObjectGroup } from './view';
 import { EXISTING_LABEL } from '../../core/manifests/existing';
-import { KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
+import { KubeObject, labelOf, namespaceOf, objectNameOf } from '../../core/manifests/kube-object';
 import { groupByKeys } from '../../core/manifests/lookups';
+import { isLibraryObject } from '../../render/builtin/library-objects';
 import { INSTANCE_LABEL, NAME_LABEL } from '../../render/builtin/names';
 import { resourceHealth } from '../../support/model/read/health';
 import { System } from '../../support/model/system';
@@ -16,7 +17,7 @@ function instanceKey(object: KubeObject, system: unknown, instance: unknown): st
 }
 
 function hasOurLabels(object: KubeObject): boolean {
-  return isOurs(object) || isMemberClaim(object);
+  return isLibraryObject(object) || isMemberClaim(object);
 }
 
 /** Returns the key of an object's group. All objects of one construct of this library share a key. */
@@ -43,8 +44,8 @@ function needsOwnEntry(object: KubeObject): boolean {
 }
 
 export function groupObjects(systems: readonly System[], view: ClusterView): ObjectGroup[] {
-  const listed = view.inventory.objects.filter((object) => object.kind !== 'Pod' || isOurs(object));
-  const byKey = groupByKeys(listed, (object) => [groupKey(isOurs(object) ? object : rootOwner(object, view))]);
+  const listed = view.inventory.objects.filter((object) => object.kind !== 'Pod' || isLibraryObject(object));
+  const byKey = groupByKeys(listed, (object) => [groupKey(isLibraryObject(object) ? object : rootOwner(object, view))]);
   const keysOfSystem = ({ objects, pools }: System) => [
     ...new Set(
       [...objects, ...pools.map(({ source }) => source)].flatMap((one) => [one, rootOwner(one, view)]).map(groupKey),
@@ -52,7 +53,7 @@ export function groupObjects(systems: readonly System[], view: ClusterView): Obj
   ];
   const systemGroups = systems.map((system): ObjectGroup => {
     const [first] = system.objects;
-    const name = (isOurs(first) ? labelOf(first, INSTANCE_LABEL) : undefined) ?? system.name;
+    const name = (isLibraryObject(first) ? labelOf(first, INSTANCE_LABEL) : undefined) ?? system.name;
     return {
       name,
       namespace: namespaceOf(first),
@@ -68,13 +69,14 @@ export function groupObjects(systems: readonly System[], view: ClusterView): Obj
     if (instance !== undefined && !externalMarker && !isInstalled(objects)) {
       return [{ name: instance, namespace: namespaceOf(objects[0]), objects, isUninstalled: true }];
     }
-    const isConstruct = (object: KubeObject) => isOurs(object) && labelOf(object, INSTANCE_LABEL) !== undefined;
+    const isConstruct = (object: KubeObject) =>
+      isLibraryObject(object) && labelOf(object, INSTANCE_LABEL) !== undefined;
     const main = externalMarker ?? objects.find(needsOwnEntry) ?? objects.find(isConstruct);
     if (!main) return [];
     const root = rootOwner(main, view);
     const name =
       externalMarker?.data?.name ??
-      (isOurs(root) ? labelOf(root, INSTANCE_LABEL) : undefined) ??
+      (isLibraryObject(root) ? labelOf(root, INSTANCE_LABEL) : undefined) ??
       objectNameOf(root).name;
     return [{ name, namespace: namespaceOf(main), externalMarker, objects: [...new Set([root, ...objects])] }];
   });

@@ -4,11 +4,12 @@
 
 import { componentOf, isHeadlessService, isSetupJob, isSupporting } from './constructs';
 import { Leftovers } from './report';
-import { ClusterView, isOurs, namespaceOf, ObjectGroup } from './view';
+import { ClusterView, ObjectGroup } from './view';
 import { jobState } from './workloads';
 import { findConstructOf } from '../../catalogue/systems';
-import { KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
+import { KubeObject, labelOf, namespaceOf, objectNameOf } from '../../core/manifests/kube-object';
 import { at } from '../../core/manifests/value';
+import { isLibraryObject } from '../../render/builtin/library-objects';
 import { INSTANCE_LABEL, NAME_LABEL } from '../../render/builtin/names';
 
 /** The component of the Job that starts a batch job after another one. */
@@ -83,7 +84,7 @@ function servesRun({ name, namespace, objects: [first] }: ObjectGroup, installed
 /** Whether a StatefulSet of another chart uses a PVC that is named like those of this library. */
 function isInUse(object: KubeObject, { inventory }: ClusterView): boolean {
   const workload = `${labelOf(object, INSTANCE_LABEL)}-${componentOf(object)}`;
-  return !isOurs(object) && inventory.findByName('apps/StatefulSet', workload, object) !== undefined;
+  return !isLibraryObject(object) && inventory.findByName('apps/StatefulSet', workload, object) !== undefined;
 }
 
 /** Lists the groups that are not installed. `installed` has the others. */

@@ -7,10 +7,11 @@ import { isMainWorkload } from './leftovers';
 import { Need, readNeeds } from './needs';
 import { StatusProblem } from './report';
 import { findFinishedCreators, rerunJobsStep } from './secrets';
-import { ClusterView, isOurs, ObjectGroup } from './view';
+import { ClusterView, ObjectGroup } from './view';
 import { findConstructOf } from '../../catalogue/systems';
 import { KubeObject, objectNameOf } from '../../core/manifests/kube-object';
 import { groupByKeys } from '../../core/manifests/lookups';
+import { isLibraryObject } from '../../render/builtin/library-objects';
 import { ConstructSupport } from '../../support/system-support';
 import { findSecretCreators } from '../model/read/created-secrets';
 import { isPodReady } from '../model/read/running';
@@ -44,7 +45,7 @@ function needProblems(need: Need, view: ClusterView): StatusProblem[] {
 }
 
 function missingWorkloadProblems(group: ObjectGroup, view: ClusterView): StatusProblem[] {
-  const ours = group.objects.filter(isOurs);
+  const ours = group.objects.filter(isLibraryObject);
   if (ours.length === 0 || group.externalMarker || !view.isComplete) return [];
   const shape = findConstructOf(ours[0]);
   const problem = (subject: string, component?: string): StatusProblem => {

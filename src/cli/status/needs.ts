@@ -6,16 +6,24 @@ import { componentOf, isHeadlessService, isSupporting } from './constructs';
 import { State } from './report';
 import { CERTIFICATE, runsToCompletion } from './resources';
 import { currentJobs, findBackupQuestion } from './tasks';
-import { ClusterView, findLiveDefinition, isOurs, namespaceOf, ObjectGroup } from './view';
+import { ClusterView, findLiveDefinition, ObjectGroup } from './view';
 import { desiredReplicas, jobState } from './workloads';
 import { findConstructOf, isLastingJob, RESOURCES } from '../../catalogue/systems';
 import { EXISTING_LABEL } from '../../core/manifests/existing';
-import { annotationOf, groupKindOf, KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
+import {
+  annotationOf,
+  groupKindOf,
+  KubeObject,
+  labelOf,
+  namespaceOf,
+  objectNameOf,
+} from '../../core/manifests/kube-object';
 import { groupByKeys, memoize } from '../../core/manifests/lookups';
 import { asMaps, at } from '../../core/manifests/value';
 import { BACKUP_TASK, DRILL_TASK } from '../../render/backup-schedules';
 import { RISKS_ANNOTATION } from '../../render/builtin/annotations/accepted-risks';
 import { WAITS_FOR_ANNOTATION } from '../../render/builtin/annotations/change-hints';
+import { isLibraryObject } from '../../render/builtin/library-objects';
 import { INSTANCE_LABEL } from '../../render/builtin/names';
 import { NeededObject } from '../../support/model/live';
 import { isConditionTrue, resourceHealth } from '../../support/model/read/health';
@@ -42,7 +50,7 @@ const [ROLE, ROLE_BINDING] = ['Role', 'RoleBinding'].map((kind) => `rbac.authori
 /** Returns the objects that a group needs, apart from its main workloads. */
 export function readNeeds(group: ObjectGroup, view: ClusterView): Need[] {
   const declared = group.objects.filter((object) => !view.ownerOf(object));
-  const ours = declared.filter(isOurs);
+  const ours = declared.filter(isLibraryObject);
   const workloads = ours.filter(({ apiVersion }) => apiVersion === 'apps/v1');
   const jobs = currentJobs(declared, view);
   const active = [
@@ -84,7 +92,7 @@ function podTemplateOf(workload: KubeObject): unknown {
 const objectsByConstruct = memoize((inventory: Inventory) =>
   groupByKeys(inventory.objects, (object) => {
     const isMarker = labelOf(object, EXISTING_LABEL) === 'true';
-    const name = isMarker ? object.data?.name : isOurs(object) && labelOf(object, INSTANCE_LABEL);
+    const name = isMarker ? object.data?.name : isLibraryObject(object) && labelOf(object, INSTANCE_LABEL);
     return name ? [`${namespaceOf(object)} ${name}`] : [];
   }),
 );
@@ -120,7 +128,7 @@ function serviceNeeds({ name }: ObjectGroup, workloads: readonly KubeObject[], o
 
 /** Returns the Service that gives the pods of a built-in workload their names. */
 function headlessServiceNeeds({ name: construct }: ObjectGroup, witness: KubeObject): Need[] {
-  if (!isOurs(witness) || !isBuiltIn(witness)) return [];
+  if (!isLibraryObject(witness) || !isBuiltIn(witness)) return [];
   const shape = findConstructOf(witness);
   const component = componentOf(witness) ?? '';
   const name =
@@ -175,8 +183,9 @@ function syncsSecrets(workload: KubeObject): boolean {
 function startNeeds(witness: KubeObject, view: ClusterView): Need[] {
   const user = `the ${witness.kind} ${objectNameOf(witness).name}`;
   const effect = `${user} can't ${isBuiltIn(witness) ? 'start a pod' : 'use it'}`;
-  const isJudged = isOurs(witness) || readGrants(witness, view).length > 0;
-  const isIdle = !isOurs(witness) && (at(witness, 'spec', 'suspend') === true || at(witness, 'spec', 'replicas') === 0);
+  const isJudged = isLibraryObject(witness) || readGrants(witness, view).length > 0;
+  const isIdle =
+    !isLibraryObject(witness) && (at(witness, 'spec', 'suspend') === true || at(witness, 'spec', 'replicas') === 0);
   const state = isIdle ? 'healthy' : 'at-risk';
   return readRequiredReferences(witness)
     .filter(
@@ -260,7 +269,7 @@ const policiesByNamespace = memoize((inventory: Inventory) =>
 /** Returns the NetworkPolicies that admit the clients of a cluster. They have none of its labels. */
 function findClientPolicies(cluster: string, referrer: KubeObject, { inventory }: ClusterView): KubeObject[] {
   const policies = policiesByNamespace(inventory).get(namespaceOf(referrer)) ?? [];
-  return policies.filter((policy) => !isOurs(policy) && objectNameOf(policy).name.startsWith(`${cluster}-`));
+  return policies.filter((policy) => !isLibraryObject(policy) && objectNameOf(policy).name.startsWith(`${cluster}-`));
 }
 
 /**

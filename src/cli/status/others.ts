@@ -10,19 +10,16 @@ import { StatusEntry, Findings, StatusProblem, mergeFindings, worstState } from 
 import { runsToCompletion } from './resources';
 import { commonFindings } from './system';
 import { currentJobs, scheduleProblems } from './tasks';
-import { ClusterView, isOurs, newestFirst, ObjectGroup } from './view';
+import { ClusterView, newestFirst, ObjectGroup } from './view';
 import { jobState, readyPodCount, desiredReplicas, workloadProblems } from './workloads';
-import { CONSTRUCTS, findConstructOf, isLastingJob } from '../../catalogue/systems';
+import { findConstructOf, isLastingJob, systemTitle } from '../../catalogue/systems';
 import { ExistingMarker } from '../../core/manifests/existing';
 import { annotationOf, KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
 import { SUSPENDED_ANNOTATION } from '../../render/builtin/annotations/member-state';
+import { isLibraryObject } from '../../render/builtin/library-objects';
 import { NAME_LABEL } from '../../render/builtin/names';
 import { hasEnded, isBeingDeleted, resourceHealth } from '../../support/model/read/health';
 import { isPodReady } from '../model/read/running';
-
-function titleOf(system: string): string {
-  return CONSTRUCTS.get(system)?.title ?? system;
-}
 
 /** Returns the entry for a system outside of the cluster. Only the Jobs that this library runs for it are judged. */
 export function externalEntry(group: ObjectGroup, marker: KubeObject, view: ClusterView): StatusEntry {
@@ -36,7 +33,7 @@ export function externalEntry(group: ObjectGroup, marker: KubeObject, view: Clus
     type: 'external',
     name: group.name,
     namespace: group.namespace,
-    title: titleOf(system),
+    title: systemTitle(system),
     state: worstState(['external', ...problems.map(({ state }) => state)]),
     summary: [
       `at ${address}, which is not contacted`,
@@ -57,7 +54,7 @@ export function lacksServers({ system, externalMarker, objects }: ObjectGroup): 
   if (system || externalMarker || objects.some((one) => one.kind === 'StatefulSet' && desiredReplicas(one) > 0)) {
     return false;
   }
-  return isOurs(objects[0]) && findConstructOf(objects[0])?.type === 'data';
+  return isLibraryObject(objects[0]) && findConstructOf(objects[0])?.type === 'data';
 }
 
 /** Returns the entry for such a system. It is never healthy, whatever its Jobs have done. */
@@ -107,10 +104,10 @@ export function workEntry(group: ObjectGroup, view: ClusterView): StatusEntry {
   );
   const hasFailed = runs.some((run) => runState(run) === 'failed');
   return {
-    type: isOurs(first) ? 'work' : 'workload',
+    type: isLibraryObject(first) ? 'work' : 'workload',
     name,
     namespace,
-    title: titleOf((isOurs(first) ? labelOf(first, NAME_LABEL) : undefined) ?? first.kind),
+    title: systemTitle((isLibraryObject(first) ? labelOf(first, NAME_LABEL) : undefined) ?? first.kind),
     state: isStopped || hasFailed ? 'down' : worstState(problems.map(({ state }) => state)),
     summary: [...new Set(summary)],
     problems,
@@ -173,7 +170,7 @@ function podFindings({ objects }: ObjectGroup, view: ClusterView): Findings {
 
 /** Reports a StatefulSet of this library that is scaled to 0 without being suspended. */
 function findScaledToZeroProblems(workload: KubeObject): StatusProblem[] | undefined {
-  const isScaled = workload.kind === 'StatefulSet' && isOurs(workload) && desiredReplicas(workload) === 0;
+  const isScaled = workload.kind === 'StatefulSet' && isLibraryObject(workload) && desiredReplicas(workload) === 0;
   if (!isScaled || annotationOf(workload, SUSPENDED_ANNOTATION) !== undefined) return undefined;
   return [{ ...objectProblem(workload, { text: 'is scaled to 0', next: 'apply the manifests again' }), state: 'down' }];
 }

@@ -6,11 +6,12 @@ import { LogSource, StatusProblem } from './report';
 import { findCertificateCause } from './resources';
 import { findScaleUp } from './scale-up';
 import { findFinishedCreators, rerunJobsStep } from './secrets';
-import { createdAt, isOurs, MINUTE, namespaceOf, ClusterView } from './view';
+import { createdAt, MINUTE, ClusterView } from './view';
 import { findConstructOf } from '../../catalogue/systems';
-import { KubeObject, objectNameOf } from '../../core/manifests/kube-object';
+import { KubeObject, namespaceOf, objectNameOf } from '../../core/manifests/kube-object';
 import { permittedLabelValues } from '../../core/manifests/node-selection';
 import { at, Fields, asMaps } from '../../core/manifests/value';
+import { isLibraryObject } from '../../render/builtin/library-objects';
 import { findCondition, isBeingDeleted, isNodeLost, isConditionTrue } from '../../support/model/read/health';
 import { isZoneKey } from '../../support/model/read/selectors';
 import { formatShortList } from '../../support/model/words';
@@ -66,7 +67,7 @@ export function logSource(pod: KubeObject, container: Fields | undefined, previo
     container: String(container?.name),
     previous,
     // the containers of a cluster run only servers and scripts that this library has chosen
-    isSafeToPrint: isOurs(pod) && findConstructOf(pod)?.type === 'data',
+    isSafeToPrint: isLibraryObject(pod) && findConstructOf(pod)?.type === 'data',
   };
 }
 

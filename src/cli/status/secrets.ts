@@ -2,8 +2,8 @@
  * Finds the Jobs that won't create a missing Secret, because they have finished.
  */
 
-import { ClusterView, namespaceOf, newestFirst } from './view';
-import { KubeObject, objectNameOf } from '../../core/manifests/kube-object';
+import { ClusterView, newestFirst } from './view';
+import { KubeObject, namespaceOf, objectNameOf } from '../../core/manifests/kube-object';
 import { isConditionTrue } from '../../support/model/read/health';
 import { formatShellCommand } from '../cluster/kubectl';
 import { findSecretCreators } from '../model/read/created-secrets';

@@ -18,7 +18,7 @@ import {
 } from './report';
 import { certificateFindings, resourceProblems } from './resources';
 import { findRepeatSearchStep, scheduledBackups, scheduleFindings, setupFindings } from './tasks';
-import { ClusterView, findLiveDefinition, isOurs, ObjectGroup } from './view';
+import { ClusterView, findLiveDefinition, ObjectGroup } from './view';
 import { isRollingOut, desiredReplicas, workloadProblems } from './workloads';
 import { formatCount } from '../../core/guarantees/words';
 import { annotationOf, groupKindOf, KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
@@ -26,6 +26,7 @@ import { at } from '../../core/manifests/value';
 import { Failure } from '../../core/plan';
 import { RISKS_ANNOTATION } from '../../render/builtin/annotations/accepted-risks';
 import { HOLD_ANNOTATION } from '../../render/builtin/annotations/change-hints';
+import { isLibraryObject } from '../../render/builtin/library-objects';
 import { LiveDefinition, RunningPod } from '../../support/model/live';
 import { isBeingDeleted } from '../../support/model/read/health';
 import { System } from '../../support/model/system';
@@ -78,7 +79,7 @@ export function systemEntry(
     pendingRestartFindings(objects, view, live),
     scheduleFindings(objects, view, backups, recoveryPointSeconds, live?.runbooks),
     commonFindings(group, view, live),
-    isOurs(system.objects[0]) ? unreadCertificateFindings(view) : NO_FINDINGS,
+    isLibraryObject(system.objects[0]) ? unreadCertificateFindings(view) : NO_FINDINGS,
   );
   const ready = members?.filter(({ isReady }) => isReady) ?? [];
   return {
@@ -208,7 +209,7 @@ function workloadsOf({ objects }: ObjectGroup): KubeObject[] {
 function memberProblems(group: ObjectGroup, members: readonly RunningPod[], view: ClusterView): StatusProblem[] {
   const fromWorkloads = workloadsOf(group).flatMap((workload): StatusProblem[] => {
     // the model omits a workload without replicas
-    const isStopped = isOurs(workload) && workload.kind === 'StatefulSet' && desiredReplicas(workload) === 0;
+    const isStopped = isLibraryObject(workload) && workload.kind === 'StatefulSet' && desiredReplicas(workload) === 0;
     if (!isStopped) return workloadProblems(workload, view);
     return [
       { ...objectProblem(workload, { text: 'is scaled to 0', next: 'apply the manifests again' }), state: 'down' },

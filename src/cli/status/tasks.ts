@@ -5,7 +5,7 @@
 import { HASH_SUFFIX, isSetupJob } from './constructs';
 import { Findings, NO_FINDINGS, StatusProblem, mergeFindings } from './report';
 import { rerunJobsStep } from './secrets';
-import { createdAt, formatRoundedDuration, HOUR, isOurs, MINUTE, newestFirst, ClusterView } from './view';
+import { createdAt, formatRoundedDuration, HOUR, MINUTE, newestFirst, ClusterView } from './view';
 import { jobState, failedOrPendingJobProblems, longRunningJobProblems } from './workloads';
 import { formatCount } from '../../core/guarantees/words';
 import { KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
@@ -13,6 +13,7 @@ import { groupByKeys } from '../../core/manifests/lookups';
 import { at } from '../../core/manifests/value';
 import { maxCronIntervalSeconds } from '../../core/props/schedule';
 import { BACKUP_TASK, DRILL_TASK } from '../../render/backup-schedules';
+import { isLibraryObject } from '../../render/builtin/library-objects';
 import { COMPONENT_LABEL } from '../../render/builtin/names';
 import { BackupRun, Backups, LiveDefinition } from '../../support/model/live';
 import { readReferences } from '../../support/model/read/references';
@@ -39,7 +40,7 @@ export function currentJobs(objects: readonly KubeObject[], view: ClusterView): 
   );
   const taskOf = (name: string) => name.replace(HASH_SUFFIX, '');
   const jobsByTask = groupByKeys(jobs, (job) => [
-    isOurs(job) ? String(labelOf(job, COMPONENT_LABEL)) : objectNameOf(job).name,
+    isLibraryObject(job) ? String(labelOf(job, COMPONENT_LABEL)) : objectNameOf(job).name,
   ]);
   return [...jobsByTask.values()].flatMap((taskJobs) => {
     const current = currentNames.find((name) =>
@@ -85,7 +86,7 @@ export function findBackupQuestion(
   objects: readonly KubeObject[],
   { inventory }: ClusterView,
 ): { readonly server: KubeObject; readonly answer?: string } | undefined {
-  const server = objects.find((object) => object.kind === 'StatefulSet' && isOurs(object));
+  const server = objects.find((object) => object.kind === 'StatefulSet' && isLibraryObject(object));
   if (!server) return undefined;
   const configMaps = readReferences(server.spec).flatMap(({ kind, name }) =>
     kind === 'ConfigMap' ? (inventory.findByName(kind, name, server) ?? []) : [],

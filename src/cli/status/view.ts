@@ -1,10 +1,10 @@
 import { UnreadResource } from './report';
 import { OPERATORS, SERVERS } from '../../catalogue/systems';
 import { formatCount } from '../../core/guarantees/words';
-import { groupKindOf, KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
+import { groupKindOf, KubeObject } from '../../core/manifests/kube-object';
 import { groupByKeys } from '../../core/manifests/lookups';
 import { at, asMaps } from '../../core/manifests/value';
-import { MANAGED_BY_LABEL, MANAGED_BY_VALUE } from '../../render/builtin/names';
+import { isLibraryObject } from '../../render/builtin/library-objects';
 import { LiveDefinition } from '../../support/model/live';
 import { readDeclaredGroups } from '../../support/model/read/declared-groups';
 import { Inventory } from '../../support/model/read/inventory';
@@ -127,15 +127,6 @@ export function newestFirst(objects: readonly KubeObject[]): KubeObject[] {
   return [...objects].sort((a, b) => Date.parse(createdAt(b)) - Date.parse(createdAt(a)));
 }
 
-/** Whether an object has the managed-by label of this library. */
-export function isOurs(object: KubeObject): boolean {
-  return labelOf(object, MANAGED_BY_LABEL) === MANAGED_BY_VALUE;
-}
-
-export function namespaceOf(object: KubeObject): string {
-  return objectNameOf(object).namespace ?? '';
-}
-
 /** The objects of one entry. It has no pods, apart from those with the labels of this library. */
 export interface ObjectGroup {
   readonly name: string;
@@ -152,6 +143,6 @@ export interface ObjectGroup {
  * Returns the health checks, runbooks and commands for a system, if this library runs it with one of its own engines.
  */
 export function findLiveDefinition({ objects: [first], family }: System): LiveDefinition | undefined {
-  if (!isOurs(first) || readDeclaredGroups(first).length > 0) return undefined;
+  if (!isLibraryObject(first) || readDeclaredGroups(first).length > 0) return undefined;
   return (OPERATORS.find(({ kinds }) => kinds.includes(groupKindOf(first))) ?? SERVERS.get(family)?.model)?.live;
 }

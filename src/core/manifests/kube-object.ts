@@ -56,3 +56,7 @@ export function annotationOf(object: KubeObject | undefined, annotation: string)
 
 /** The annotation that marks patched objects. */
 export const PATCHED_ANNOTATION = 'cdk8s-data/patched';
+
+export function namespaceOf(object: KubeObject): string {
+  return objectNameOf(object).namespace ?? '';
+}

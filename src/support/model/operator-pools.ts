@@ -25,7 +25,6 @@ import { at, Fields, isMap, asMap, asMaps, scalarText } from '../../core/manifes
 import { hasBuildTag } from '../../core/props/image';
 
 export const HOSTNAME_KEY = 'kubernetes.io/hostname';
-export const ZONE_KEY = 'topology.kubernetes.io/zone';
 
 /** A field of a custom resource, with its path. Fields that are missing or have another type read as empty. */
 export class SpecField {

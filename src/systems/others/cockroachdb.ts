@@ -5,8 +5,7 @@ import { moreOf, SystemSteps } from '../../support/model/procedure';
 import { memoryRule } from '../../support/settings/common';
 import { needsReview, SettingsTable } from '../../support/settings/table';
 import { SystemSupport } from '../../support/system-support';
-import { github, SystemFeatures } from '../../support/versions/feature';
-import { Software } from '../../support/versions/software';
+import { github } from '../../support/versions/feature';
 import { UpgradePath, upgradePathValidator } from '../../support/versions/upgrade-path';
 
 const COCKROACHDB: SystemDefinition = {
@@ -87,41 +86,37 @@ const COCKROACHDB_UPGRADES: UpgradePath = {
   rollback: () => 'let this rule through if the upgrade is not finalized',
 };
 
-const COCKROACHDB_FEATURES: SystemFeatures = {
-  features: [
-    {
-      name: 'BACKUP and RESTORE',
-      since: '20.2',
-      instead: 'cockroach dump',
-      source: github('cockroachdb/cockroach/pull/51627'),
-    },
-    {
-      name: 'SHOW ALL ZONE CONFIGURATIONS',
-      since: '2.1',
-      source: 'https://www.cockroachlabs.com/docs/v2.1/show-zone-configurations',
-    },
-  ],
-  inAllVersions: '--join join num_replicas',
-};
-
-const COCKROACHDB_SOFTWARE: Record<string, Software> = {
-  cockroachdb: {
-    upgrade: upgradePathValidator(COCKROACHDB_UPGRADES),
-    patchDowngrade: {
-      outcome: 'starts',
-      source: 'https://www.cockroachlabs.com/docs/stable/upgrade-cockroach-version#roll-back-a-patch-upgrade',
-    },
-  },
-};
-
 export const COCKROACHDB_SUPPORT: SystemSupport = {
   server: {
     model: COCKROACHDB,
     settings: COCKROACHDB_SETTINGS,
     steps: COCKROACHDB_STEPS,
-    features: COCKROACHDB_FEATURES,
+    features: {
+      features: [
+        {
+          name: 'BACKUP and RESTORE',
+          since: '20.2',
+          instead: 'cockroach dump',
+          source: github('cockroachdb/cockroach/pull/51627'),
+        },
+        {
+          name: 'SHOW ALL ZONE CONFIGURATIONS',
+          since: '2.1',
+          source: 'https://www.cockroachlabs.com/docs/v2.1/show-zone-configurations',
+        },
+      ],
+      inAllVersions: '--join join num_replicas',
+    },
   },
-  software: COCKROACHDB_SOFTWARE,
+  software: {
+    cockroachdb: {
+      upgrade: upgradePathValidator(COCKROACHDB_UPGRADES),
+      patchDowngrade: {
+        outcome: 'starts',
+        source: 'https://www.cockroachlabs.com/docs/stable/upgrade-cockroach-version#roll-back-a-patch-upgrade',
+      },
+    },
+  },
   resources: {
     'crdb.cockroachlabs.com/CrdbCluster': {
       versions: [{ path: 'spec.cockroachDBVersion', system: 'cockroachdb' }, { path: 'spec.image.name' }],

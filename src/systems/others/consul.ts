@@ -4,8 +4,7 @@ import { SystemDefinition } from '../../support/model/definition';
 import { moreOf, SystemSteps } from '../../support/model/procedure';
 import { SettingsTable } from '../../support/settings/table';
 import { SystemSupport } from '../../support/system-support';
-import { github, SystemFeatures } from '../../support/versions/feature';
-import { Software } from '../../support/versions/software';
+import { github } from '../../support/versions/feature';
 import { nextSeries, UpgradePath, upgradePathValidator } from '../../support/versions/upgrade-path';
 
 const CONSUL: SystemDefinition = {
@@ -62,27 +61,28 @@ const CONSUL_UPGRADES: UpgradePath = {
     'save a snapshot, check in the upgrade notes that the older version can read the data, and then let this rule through',
 };
 
-const CONSUL_FEATURES: SystemFeatures = {
-  features: [
-    {
-      name: 'consul operator raft list-peers',
-      aliases: ['consul snapshot'],
-      since: '0.8',
-      source: github('hashicorp/consul/pull/2748'),
-    },
-  ],
-  inAllVersions: 'retry_join -bootstrap -bootstrap-expect',
-};
-
-const CONSUL_SOFTWARE: Record<string, Software> = {
-  consul: {
-    upgrade: upgradePathValidator(CONSUL_UPGRADES),
-    // downgrades are not supported, and fail if the Raft log has a newer kind of entry
-    patchDowngrade: { outcome: 'unknown', source: 'https://github.com/hashicorp/consul/issues/4674' },
-  },
-};
-
 export const CONSUL_SUPPORT: SystemSupport = {
-  server: { model: CONSUL, settings: CONSUL_SETTINGS, steps: CONSUL_STEPS, features: CONSUL_FEATURES },
-  software: CONSUL_SOFTWARE,
+  server: {
+    model: CONSUL,
+    settings: CONSUL_SETTINGS,
+    steps: CONSUL_STEPS,
+    features: {
+      features: [
+        {
+          name: 'consul operator raft list-peers',
+          aliases: ['consul snapshot'],
+          since: '0.8',
+          source: github('hashicorp/consul/pull/2748'),
+        },
+      ],
+      inAllVersions: 'retry_join -bootstrap -bootstrap-expect',
+    },
+  },
+  software: {
+    consul: {
+      upgrade: upgradePathValidator(CONSUL_UPGRADES),
+      // downgrades are not supported, and fail if the Raft log has a newer kind of entry
+      patchDowngrade: { outcome: 'unknown', source: 'https://github.com/hashicorp/consul/issues/4674' },
+    },
+  },
 };

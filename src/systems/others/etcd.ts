@@ -7,8 +7,7 @@ import { moreOf, SystemSteps } from '../../support/model/procedure';
 import { allOf, isRaised, isWithin, keepsRatio, OFF_IS_SAFER } from '../../support/settings/comparisons';
 import { lowersDurability, needsReview, SettingsTable } from '../../support/settings/table';
 import { SystemSupport } from '../../support/system-support';
-import { github, SystemFeatures } from '../../support/versions/feature';
-import { Software } from '../../support/versions/software';
+import { github } from '../../support/versions/feature';
 import { nextSeries, UpgradePath, upgradePathValidator } from '../../support/versions/upgrade-path';
 
 /** Probes that make a linearizable read. */
@@ -133,35 +132,36 @@ const ETCD_UPGRADES: UpgradePath = {
   rollsBackRepeatedly: true,
 };
 
-const ETCD_FEATURES: SystemFeatures = {
-  features: [
-    {
-      name: '--learner',
-      aliases: ['member promote'],
-      since: '3.4',
-      source: github('etcd-io/etcd/blob/main/CHANGELOG/CHANGELOG-3.4.md'),
-    },
-    {
-      name: 'etcdutl',
-      since: '3.5',
-      instead: 'etcdctl',
-      source: github('etcd-io/etcd/blob/main/CHANGELOG/CHANGELOG-3.5.md'),
-    },
-  ],
-  inAllVersions: 'etcdctl --initial-cluster-state initial.cluster',
-};
-
-const ETCD_SOFTWARE: Record<string, Software> = {
-  etcd: {
-    upgrade: upgradePathValidator(ETCD_UPGRADES),
-    // the version of the cluster and of its storage has no patch number
-    patchDowngrade: { outcome: 'starts', source: 'https://etcd.io/docs/v3.6/downgrades/' },
-  },
-};
-
 export const ETCD_SUPPORT: SystemSupport = {
-  server: { model: ETCD, settings: ETCD_SETTINGS, steps: ETCD_STEPS, features: ETCD_FEATURES },
-  software: ETCD_SOFTWARE,
+  server: {
+    model: ETCD,
+    settings: ETCD_SETTINGS,
+    steps: ETCD_STEPS,
+    features: {
+      features: [
+        {
+          name: '--learner',
+          aliases: ['member promote'],
+          since: '3.4',
+          source: github('etcd-io/etcd/blob/main/CHANGELOG/CHANGELOG-3.4.md'),
+        },
+        {
+          name: 'etcdutl',
+          since: '3.5',
+          instead: 'etcdctl',
+          source: github('etcd-io/etcd/blob/main/CHANGELOG/CHANGELOG-3.5.md'),
+        },
+      ],
+      inAllVersions: 'etcdctl --initial-cluster-state initial.cluster',
+    },
+  },
+  software: {
+    etcd: {
+      upgrade: upgradePathValidator(ETCD_UPGRADES),
+      // the version of the cluster and of its storage has no patch number
+      patchDowngrade: { outcome: 'starts', source: 'https://etcd.io/docs/v3.6/downgrades/' },
+    },
+  },
   operators: [ETCD_OPERATOR],
   resources: {
     'operator.etcd.io/EtcdCluster': { versions: [{ path: 'spec.version', system: 'etcd' }] },

@@ -6,8 +6,6 @@ import { claimTemplatesOf } from '../../support/model/read/workload';
 import { decidingFields, ServingCondition } from '../../support/model/system';
 import { SettingsTable } from '../../support/settings/table';
 import { SystemSupport } from '../../support/system-support';
-import { SystemFeatures } from '../../support/versions/feature';
-import { Software } from '../../support/versions/software';
 
 const MINIO: SystemDefinition = {
   engine: 'minio',
@@ -72,16 +70,17 @@ const MINIO_STEPS: SystemSteps = {
   procedures: [{ clause: moreOf('servers'), replacesBecause: "the servers of a pool can't be changed" }],
 };
 
-const MINIO_FEATURES: SystemFeatures = { inAllVersions: 'storage.class.standard' };
-
-const MINIO_SOFTWARE: Record<string, Software> = {
-  minio: {
-    // its releases have dates in place of numbers
-    patchDowngrade: { outcome: 'unknown', source: 'https://github.com/minio/minio/releases' },
-  },
-};
-
 export const MINIO_SUPPORT: SystemSupport = {
-  server: { model: MINIO, settings: MINIO_SETTINGS, steps: MINIO_STEPS, features: MINIO_FEATURES },
-  software: MINIO_SOFTWARE,
+  server: {
+    model: MINIO,
+    settings: MINIO_SETTINGS,
+    steps: MINIO_STEPS,
+    features: { inAllVersions: 'storage.class.standard' },
+  },
+  software: {
+    minio: {
+      // its releases have dates in place of numbers
+      patchDowngrade: { outcome: 'unknown', source: 'https://github.com/minio/minio/releases' },
+    },
+  },
 };

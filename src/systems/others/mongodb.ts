@@ -11,8 +11,6 @@ import { UncertainCondition, ServingCondition, Pool, totalReplicas, poolsWithRol
 import { isWithin, OFF_IS_SAFER, ON_IS_SAFER } from '../../support/settings/comparisons';
 import { Comparison, lowersDurability, needsReview, refusesToStart, SettingsTable } from '../../support/settings/table';
 import { SystemSupport } from '../../support/system-support';
-import { SystemFeatures } from '../../support/versions/feature';
-import { Software } from '../../support/versions/software';
 import { firstAfter, nextSeries, Series, UpgradePath, upgradePathValidator } from '../../support/versions/upgrade-path';
 
 export const MONGODB: SystemDefinition = {
@@ -311,34 +309,35 @@ const MONGODB_UPGRADES: UpgradePath = {
     `follow the manual's downgrade, which sets featureCompatibilityVersion to ${to} first, and then let this rule through`,
 };
 
-const MONGODB_FEATURES: SystemFeatures = {
-  features: [
-    {
-      name: 'setDefaultRWConcern',
-      since: '4.4',
-      source: 'https://www.mongodb.com/docs/v4.4/reference/command/setDefaultRWConcern/',
-    },
-    {
-      name: 'featureCompatibilityVersion',
-      since: '3.4',
-      source: 'https://www.mongodb.com/docs/v4.4/reference/command/setFeatureCompatibilityVersion/',
-    },
-  ],
-  inAllVersions: `
+export const MONGODB_SUPPORT: SystemSupport = {
+  server: {
+    model: MONGODB,
+    settings: MONGODB_SETTINGS,
+    steps: MONGODB_STEPS,
+    features: {
+      features: [
+        {
+          name: 'setDefaultRWConcern',
+          since: '4.4',
+          source: 'https://www.mongodb.com/docs/v4.4/reference/command/setDefaultRWConcern/',
+        },
+        {
+          name: 'featureCompatibilityVersion',
+          since: '3.4',
+          source: 'https://www.mongodb.com/docs/v4.4/reference/command/setFeatureCompatibilityVersion/',
+        },
+      ],
+      inAllVersions: `
       --replSet replSet replSetName rs.initiate rs.add rs.remove SECONDARY configdb affinity.antiAffinityTopologyKey
       replica.set.name replica.set.mode sharding.mode initial.primary.host cfg.primary.host mongos.host`,
-};
-
-const MONGODB_SOFTWARE: Record<string, Software> = {
-  mongodb: {
-    upgrade: upgradePathValidator(MONGODB_UPGRADES),
-    patchDowngrade: { outcome: 'starts', source: 'https://www.mongodb.com/docs/manual/reference/versioning/' },
+    },
   },
-};
-
-export const MONGODB_SUPPORT: SystemSupport = {
-  server: { model: MONGODB, settings: MONGODB_SETTINGS, steps: MONGODB_STEPS, features: MONGODB_FEATURES },
-  software: MONGODB_SOFTWARE,
+  software: {
+    mongodb: {
+      upgrade: upgradePathValidator(MONGODB_UPGRADES),
+      patchDowngrade: { outcome: 'starts', source: 'https://www.mongodb.com/docs/manual/reference/versioning/' },
+    },
+  },
   operators: [MONGODB_COMMUNITY],
   resources: {
     'mongodbcommunity.mongodb.com/MongoDBCommunity': {

@@ -12,8 +12,7 @@ import { decidingField } from '../../support/model/words';
 import { isWithin, isRaised } from '../../support/settings/comparisons';
 import { needsReview, SettingsTable } from '../../support/settings/table';
 import { SystemSupport } from '../../support/system-support';
-import { github, SystemFeatures } from '../../support/versions/feature';
-import { Software } from '../../support/versions/software';
+import { github } from '../../support/versions/feature';
 
 const NATS: SystemDefinition = {
   engine: 'nats',
@@ -112,35 +111,36 @@ const NATS_STEPS: SystemSteps = {
   ],
 };
 
-const NATS_FEATURES: SystemFeatures = {
-  features: [
-    {
-      name: 'nats stream edit <stream> --replicas 3',
-      since: '2.7.3',
-      source: github('nats-io/nats-server/blob/v2.7.3/server/jetstream_cluster.go'),
-    },
-    {
-      name: 'JetStream',
-      aliases: ['nats account backup'],
-      since: '2.2',
-      written: /\bjetstream["']?\s*[:={]|(?:^|\s)--?(?:js|jetstream)\b/,
-      source: github('nats-io/nats-server/blob/v2.2.0/server/jetstream_api.go'),
-    },
-  ],
-  inAllVersions: '',
-};
-
-const NATS_SOFTWARE: Record<string, Software> = {
-  nats: {
-    // the format of the file store is the same within a series
-    patchDowngrade: {
-      outcome: 'starts',
-      source: 'https://github.com/nats-io/nats-server/blob/main/server/filestore.go',
+export const NATS_SUPPORT: SystemSupport = {
+  server: {
+    model: NATS,
+    settings: NATS_SETTINGS,
+    steps: NATS_STEPS,
+    features: {
+      features: [
+        {
+          name: 'nats stream edit <stream> --replicas 3',
+          since: '2.7.3',
+          source: github('nats-io/nats-server/blob/v2.7.3/server/jetstream_cluster.go'),
+        },
+        {
+          name: 'JetStream',
+          aliases: ['nats account backup'],
+          since: '2.2',
+          written: /\bjetstream["']?\s*[:={]|(?:^|\s)--?(?:js|jetstream)\b/,
+          source: github('nats-io/nats-server/blob/v2.2.0/server/jetstream_api.go'),
+        },
+      ],
+      inAllVersions: '',
     },
   },
-};
-
-export const NATS_SUPPORT: SystemSupport = {
-  server: { model: NATS, settings: NATS_SETTINGS, steps: NATS_STEPS, features: NATS_FEATURES },
-  software: NATS_SOFTWARE,
+  software: {
+    nats: {
+      // the format of the file store is the same within a series
+      patchDowngrade: {
+        outcome: 'starts',
+        source: 'https://github.com/nats-io/nats-server/blob/main/server/filestore.go',
+      },
+    },
+  },
 };

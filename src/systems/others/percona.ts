@@ -1,6 +1,7 @@
 import { MONGODB, replicaSetCondition } from './mongodb';
 import { GALERA_QUORUM, MYSQL } from './mysql/model';
 import { Fields, asMaps } from '../../core/manifests/value';
+import { ZONE_LABEL } from '../../core/platform/site';
 import { failoverCondition } from '../../support/model/conditions/primary';
 import { QuorumOptions, quorumCondition } from '../../support/model/conditions/quorum';
 import { statelessCondition } from '../../support/model/conditions/stateless';
@@ -13,7 +14,6 @@ import {
   withoutEmptyPools,
   SpecField,
   findVersionTag,
-  ZONE_KEY,
 } from '../../support/model/operator-pools';
 import { DataVolume } from '../../support/model/read/storage';
 import { Pool, poolsWithRole } from '../../support/model/system';
@@ -184,7 +184,7 @@ function componentPool(
     effectiveScheduling: advanced.isSet || key === 'none' ? rules : withAntiAffinity(rules, key, selector),
     advice: {
       node: `set affinity.antiAffinityTopologyKey: ${HOSTNAME_KEY}`,
-      zone: `set affinity.antiAffinityTopologyKey: ${ZONE_KEY}`,
+      zone: `set affinity.antiAffinityTopologyKey: ${ZONE_LABEL}`,
     },
     volume: role === 'member' || role === 'config server' ? readDataVolume(spec.at('volumeSpec')) : undefined,
     budget: defaults.budget || budget.isSet ? budget.budget(replicas.value, { maxUnavailable: 1 }) : undefined,

@@ -10,8 +10,7 @@ import { decidingFields, poolsWithRole } from '../../support/model/system';
 import { ON_IS_SAFER } from '../../support/settings/comparisons';
 import { lowersDurability, SettingsTable } from '../../support/settings/table';
 import { SystemSupport } from '../../support/system-support';
-import { github, SystemFeatures } from '../../support/versions/feature';
-import { Software } from '../../support/versions/software';
+import { github } from '../../support/versions/feature';
 
 /** The settings of a bookie's id, in the order of their precedence. */
 const ID_SETTINGS = ['bookieId', 'advertisedAddress', 'useHostNameAsBookieID'];
@@ -144,30 +143,31 @@ const PULSAR_STEPS: SystemSteps = {
   ],
 };
 
-const PULSAR_FEATURES: SystemFeatures = {
-  features: [
-    {
-      name: 'bookieId',
-      program: 'BookKeeper',
-      since: '4.12',
-      source: github('apache/bookkeeper/blob/release-4.12.0/conf/bk_server.conf'),
-    },
-  ],
-  inAllVersions:
-    'useHostNameAsBookieID advertisedAddress managedLedgerDefaultAckQuorum managedLedgerDefaultEnsembleSize',
-};
-
-const PULSAR_SOFTWARE: Record<string, Software> = {
-  pulsar: {
-    // from 3.0 on, it supports downgrades even to the previous long-term release
-    patchDowngrade: {
-      outcome: (_, to) => (compareMinors(to, '3.0') < 0 ? 'unknown' : 'starts'),
-      source: 'https://pulsar.apache.org/contribute/release-policy/#compatibility-between-releases',
+export const PULSAR_SUPPORT: SystemSupport = {
+  server: {
+    model: PULSAR,
+    settings: PULSAR_SETTINGS,
+    steps: PULSAR_STEPS,
+    features: {
+      features: [
+        {
+          name: 'bookieId',
+          program: 'BookKeeper',
+          since: '4.12',
+          source: github('apache/bookkeeper/blob/release-4.12.0/conf/bk_server.conf'),
+        },
+      ],
+      inAllVersions:
+        'useHostNameAsBookieID advertisedAddress managedLedgerDefaultAckQuorum managedLedgerDefaultEnsembleSize',
     },
   },
-};
-
-export const PULSAR_SUPPORT: SystemSupport = {
-  server: { model: PULSAR, settings: PULSAR_SETTINGS, steps: PULSAR_STEPS, features: PULSAR_FEATURES },
-  software: PULSAR_SOFTWARE,
+  software: {
+    pulsar: {
+      // from 3.0 on, it supports downgrades even to the previous long-term release
+      patchDowngrade: {
+        outcome: (_, to) => (compareMinors(to, '3.0') < 0 ? 'unknown' : 'starts'),
+        source: 'https://pulsar.apache.org/contribute/release-policy/#compatibility-between-releases',
+      },
+    },
+  },
 };

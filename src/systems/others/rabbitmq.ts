@@ -1,3 +1,4 @@
+import { ZONE_LABEL } from '../../core/platform/site';
 import { quorumCondition } from '../../support/model/conditions/quorum';
 import { replicatedDataCondition } from '../../support/model/conditions/replicated-data';
 import { startDeadlockConditions } from '../../support/model/conditions/start-order';
@@ -10,7 +11,7 @@ import {
   settingPattern,
 } from '../../support/model/data-definition';
 import { mergedSettings, OperatorDefinition, SystemDefinition } from '../../support/model/definition';
-import { podDemand, operatorPool, SpecField, findVersionTag, ZONE_KEY } from '../../support/model/operator-pools';
+import { podDemand, operatorPool, SpecField, findVersionTag } from '../../support/model/operator-pools';
 import { moreOf, SystemSteps } from '../../support/model/procedure';
 import { PodNames } from '../../support/model/read/identity';
 import { Settings } from '../../support/model/read/settings';
@@ -19,8 +20,7 @@ import { settingField } from '../../support/model/words';
 import { isRaised, isWithin } from '../../support/settings/comparisons';
 import { needsReview, SettingsTable } from '../../support/settings/table';
 import { SystemSupport } from '../../support/system-support';
-import { Feature, findVersionNumber, github, isInRange, SystemFeatures } from '../../support/versions/feature';
-import { Software } from '../../support/versions/software';
+import { Feature, findVersionNumber, github, isInRange } from '../../support/versions/feature';
 import {
   compareSeries,
   firstAfter,
@@ -184,7 +184,7 @@ const RABBITMQ_OPERATOR: OperatorDefinition = {
       scheduling: spec,
       effectiveScheduling: { affinity: spec.map.affinity, ...template.at('spec').map },
       advice: {
-        zone: `spread the servers by ${ZONE_KEY}, with DoNotSchedule, in override.statefulSet.spec.template.spec`,
+        zone: `spread the servers by ${ZONE_LABEL}, with DoNotSchedule, in override.statefulSet.spec.template.spec`,
       },
       volume: isEphemeral ? size.ephemeralVolume() : spec.at('persistence.storageClassName').volumeOfClass(),
       demand: podDemand(
@@ -307,35 +307,36 @@ const RABBITMQ_UPGRADES: UpgradePath = {
   beforeEachStep: 'enable all stable feature flags',
 };
 
-const RABBITMQ_FEATURES: SystemFeatures = {
-  features: [
-    RABBITMQ_DEFAULT_TYPE,
-    RABBITMQ_IMPORTED_TYPE,
-    RABBITMQ_MIRRORING,
-    {
-      name: 'quorum_queue.initial_cluster_size',
-      since: '4.1',
-      instead: 'quorum_cluster_size in advanced.config',
-      written: /^\s*quorum_queue\.initial_cluster_size\s*=/m,
-      source: rabbitmq('v4.1.0/deps/rabbit/priv/schema/rabbit.schema'),
-    },
-    { name: '--default-queue-type', since: '3.10.8', source: rabbitmq('main/release-notes/3.10.8.md') },
-    { name: 'rabbitmq-queues grow', since: '3.8', source: rabbitmq('v3.8.0/docs/rabbitmq-queues.8') },
-  ],
-  inAllVersions: 'rabbitmqctl cluster_status force.boot override.statefulSet.spec.template.spec',
-};
-
-const RABBITMQ_SOFTWARE: Record<string, Software> = {
-  rabbitmq: {
-    upgrade: upgradePathValidator(RABBITMQ_UPGRADES),
-    // most start, but some patch versions have added a feature flag or changed the data
-    patchDowngrade: { outcome: 'unknown', source: 'https://www.rabbitmq.com/docs/upgrade#downgrades' },
-  },
-};
-
 export const RABBITMQ_SUPPORT: SystemSupport = {
-  server: { model: RABBITMQ, settings: RABBITMQ_SETTINGS, steps: RABBITMQ_STEPS, features: RABBITMQ_FEATURES },
-  software: RABBITMQ_SOFTWARE,
+  server: {
+    model: RABBITMQ,
+    settings: RABBITMQ_SETTINGS,
+    steps: RABBITMQ_STEPS,
+    features: {
+      features: [
+        RABBITMQ_DEFAULT_TYPE,
+        RABBITMQ_IMPORTED_TYPE,
+        RABBITMQ_MIRRORING,
+        {
+          name: 'quorum_queue.initial_cluster_size',
+          since: '4.1',
+          instead: 'quorum_cluster_size in advanced.config',
+          written: /^\s*quorum_queue\.initial_cluster_size\s*=/m,
+          source: rabbitmq('v4.1.0/deps/rabbit/priv/schema/rabbit.schema'),
+        },
+        { name: '--default-queue-type', since: '3.10.8', source: rabbitmq('main/release-notes/3.10.8.md') },
+        { name: 'rabbitmq-queues grow', since: '3.8', source: rabbitmq('v3.8.0/docs/rabbitmq-queues.8') },
+      ],
+      inAllVersions: 'rabbitmqctl cluster_status force.boot override.statefulSet.spec.template.spec',
+    },
+  },
+  software: {
+    rabbitmq: {
+      upgrade: upgradePathValidator(RABBITMQ_UPGRADES),
+      // most start, but some patch versions have added a feature flag or changed the data
+      patchDowngrade: { outcome: 'unknown', source: 'https://www.rabbitmq.com/docs/upgrade#downgrades' },
+    },
+  },
   operators: [RABBITMQ_OPERATOR],
   resources: {
     'rabbitmq.com/RabbitmqCluster': {

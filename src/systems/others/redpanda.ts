@@ -8,8 +8,7 @@ import { decidingFields } from '../../support/model/system';
 import { isLonger, isRaised, OFF_IS_SAFER } from '../../support/settings/comparisons';
 import { deletesEarlier, lowersDurability, SettingsTable } from '../../support/settings/table';
 import { SystemSupport } from '../../support/system-support';
-import { github, SystemFeatures } from '../../support/versions/feature';
-import { Software } from '../../support/versions/software';
+import { github } from '../../support/versions/feature';
 import { UpgradePath, upgradePathValidator } from '../../support/versions/upgrade-path';
 
 const REDPANDA: SystemDefinition = {
@@ -105,39 +104,40 @@ const REDPANDA_UPGRADES: UpgradePath = {
   rollback: () => 'let this rule through if the upgrade is not finalized',
 };
 
-const REDPANDA_FEATURES: SystemFeatures = {
-  features: [
-    {
-      name: 'empty_seed_starts_cluster',
-      since: '22.3',
-      source: github('redpanda-data/redpanda/blob/v22.3.1/src/v/config/node_config.cc'),
-    },
-    {
-      name: '--set replication.factor',
-      since: '22.3',
-      source: github('redpanda-data/redpanda/tree/v22.3.1/src/v/kafka/server/handlers'),
-    },
-    {
-      name: 'rpk cluster config set',
-      since: '22.1',
-      source: github('redpanda-data/redpanda/tree/v22.1.1/src/go/rpk/pkg/cli/cmd/cluster/config'),
-    },
-  ],
-  inAllVersions: 'seed_servers default_topic_replications MirrorMaker',
-};
-
-const REDPANDA_SOFTWARE: Record<string, Software> = {
-  redpanda: {
-    upgrade: upgradePathValidator(REDPANDA_UPGRADES),
-    // only a feature release raises the version of the cluster
-    patchDowngrade: { outcome: 'starts', source: 'https://docs.redpanda.com/current/upgrade/rolling-upgrade' },
-    isEventLog: true,
-  },
-};
-
 export const REDPANDA_SUPPORT: SystemSupport = {
-  server: { model: REDPANDA, settings: REDPANDA_SETTINGS, steps: REDPANDA_STEPS, features: REDPANDA_FEATURES },
-  software: REDPANDA_SOFTWARE,
+  server: {
+    model: REDPANDA,
+    settings: REDPANDA_SETTINGS,
+    steps: REDPANDA_STEPS,
+    features: {
+      features: [
+        {
+          name: 'empty_seed_starts_cluster',
+          since: '22.3',
+          source: github('redpanda-data/redpanda/blob/v22.3.1/src/v/config/node_config.cc'),
+        },
+        {
+          name: '--set replication.factor',
+          since: '22.3',
+          source: github('redpanda-data/redpanda/tree/v22.3.1/src/v/kafka/server/handlers'),
+        },
+        {
+          name: 'rpk cluster config set',
+          since: '22.1',
+          source: github('redpanda-data/redpanda/tree/v22.1.1/src/go/rpk/pkg/cli/cmd/cluster/config'),
+        },
+      ],
+      inAllVersions: 'seed_servers default_topic_replications MirrorMaker',
+    },
+  },
+  software: {
+    redpanda: {
+      upgrade: upgradePathValidator(REDPANDA_UPGRADES),
+      // only a feature release raises the version of the cluster
+      patchDowngrade: { outcome: 'starts', source: 'https://docs.redpanda.com/current/upgrade/rolling-upgrade' },
+      isEventLog: true,
+    },
+  },
   resources: {
     'cluster.redpanda.com/Redpanda': { versions: [{ path: 'spec.clusterSpec.image.tag', system: 'redpanda' }] },
   },

@@ -7,8 +7,7 @@ import { explainMissingConfig } from '../../support/model/read/settings';
 import { ServingCondition } from '../../support/model/system';
 import { needsReview, SettingsTable } from '../../support/settings/table';
 import { SystemSupport } from '../../support/system-support';
-import { github, SystemFeatures } from '../../support/versions/feature';
-import { Software } from '../../support/versions/software';
+import { github } from '../../support/versions/feature';
 
 /** Vault and OpenBao. */
 const VAULT: SystemDefinition = {
@@ -126,31 +125,32 @@ const VAULT_STEPS: SystemSteps = {
 
 const VAULT_CHANGELOG = github('hashicorp/vault/blob/v1.13.0/CHANGELOG.md');
 
-const VAULT_FEATURES: SystemFeatures = {
-  forks: { openbao: () => '1.14' },
-  features: [
-    {
-      name: 'vault operator unseal -migrate',
-      since: '1.5.1',
-      source: 'https://developer.hashicorp.com/vault/docs/concepts/seal#seal-migration',
-    },
-    { name: 'retry_join', aliases: ['"raft"', 'Raft snapshot'], since: '1.4', source: VAULT_CHANGELOG },
-    { name: 'auto-unseal', since: '1.0', source: VAULT_CHANGELOG },
-    { name: 'vault operator migrate', since: '0.11.2', source: VAULT_CHANGELOG },
-  ],
-  inAllVersions: '',
-};
-
-const VAULT_SOFTWARE: Record<string, Software> = {
-  openbao: {
-    patchDowngrade: { outcome: 'unknown', source: 'https://openbao.org/docs/upgrading/' },
-  },
-  vault: {
-    patchDowngrade: { outcome: 'unknown', source: 'https://developer.hashicorp.com/vault/docs/upgrade/rollback' },
-  },
-};
-
 export const VAULT_SUPPORT: SystemSupport = {
-  server: { model: VAULT, settings: VAULT_SETTINGS, steps: VAULT_STEPS, features: VAULT_FEATURES },
-  software: VAULT_SOFTWARE,
+  server: {
+    model: VAULT,
+    settings: VAULT_SETTINGS,
+    steps: VAULT_STEPS,
+    features: {
+      forks: { openbao: () => '1.14' },
+      features: [
+        {
+          name: 'vault operator unseal -migrate',
+          since: '1.5.1',
+          source: 'https://developer.hashicorp.com/vault/docs/concepts/seal#seal-migration',
+        },
+        { name: 'retry_join', aliases: ['"raft"', 'Raft snapshot'], since: '1.4', source: VAULT_CHANGELOG },
+        { name: 'auto-unseal', since: '1.0', source: VAULT_CHANGELOG },
+        { name: 'vault operator migrate', since: '0.11.2', source: VAULT_CHANGELOG },
+      ],
+      inAllVersions: '',
+    },
+  },
+  software: {
+    openbao: {
+      patchDowngrade: { outcome: 'unknown', source: 'https://openbao.org/docs/upgrading/' },
+    },
+    vault: {
+      patchDowngrade: { outcome: 'unknown', source: 'https://developer.hashicorp.com/vault/docs/upgrade/rollback' },
+    },
+  },
 };

@@ -6,8 +6,6 @@ import { moreOf, SystemSteps } from '../../support/model/procedure';
 import { ON_IS_SAFER } from '../../support/settings/comparisons';
 import { lowersDurability, SettingsTable } from '../../support/settings/table';
 import { SystemSupport } from '../../support/system-support';
-import { SystemFeatures } from '../../support/versions/feature';
-import { Software } from '../../support/versions/software';
 
 const CONFLUENT_FOLDERS = ['/var/lib/zookeeper/data', '/var/lib/zookeeper/log'];
 
@@ -110,31 +108,32 @@ const ZOOKEEPER_STEPS: SystemSteps = {
   ],
 };
 
-const ZOOKEEPER_FEATURES: SystemFeatures = {
-  features: [
-    {
-      name: 'reconfigEnabled',
-      aliases: ['standaloneEnabled', 'reconfig -add'],
-      since: '3.5.3',
-      source: 'https://zookeeper.apache.org/doc/current/zookeeperReconfig.html',
-    },
-  ],
-  inAllVersions: 'zoo.servers',
-};
-
-const ZOOKEEPER_SOFTWARE: Record<string, Software> = {
-  zookeeper: {
-    patchDowngrade: {
-      outcome: 'starts',
-      source:
-        'https://github.com/apache/zookeeper/tree/master/zookeeper-server/src/main/java/org/apache/zookeeper/server/persistence',
+export const ZOOKEEPER_SUPPORT: SystemSupport = {
+  server: {
+    model: ZOOKEEPER,
+    settings: ZOOKEEPER_SETTINGS,
+    steps: ZOOKEEPER_STEPS,
+    features: {
+      features: [
+        {
+          name: 'reconfigEnabled',
+          aliases: ['standaloneEnabled', 'reconfig -add'],
+          since: '3.5.3',
+          source: 'https://zookeeper.apache.org/doc/current/zookeeperReconfig.html',
+        },
+      ],
+      inAllVersions: 'zoo.servers',
     },
   },
-};
-
-export const ZOOKEEPER_SUPPORT: SystemSupport = {
-  server: { model: ZOOKEEPER, settings: ZOOKEEPER_SETTINGS, steps: ZOOKEEPER_STEPS, features: ZOOKEEPER_FEATURES },
-  software: ZOOKEEPER_SOFTWARE,
+  software: {
+    zookeeper: {
+      patchDowngrade: {
+        outcome: 'starts',
+        source:
+          'https://github.com/apache/zookeeper/tree/master/zookeeper-server/src/main/java/org/apache/zookeeper/server/persistence',
+      },
+    },
+  },
   operators: [ZOOKEEPER_OPERATOR],
   resources: {
     'zookeeper.pravega.io/ZookeeperCluster': { settings: { engine: 'zookeeper', config: 'config' } },

@@ -2,9 +2,9 @@ import { parseAllDocuments } from 'yaml';
 import { clusterWithout, healthyExport } from './exports';
 import { CLOUDNATIVE_PG, clusterWith, entryOf, KAFKA, POSTGRES, statusOf, VALKEY } from './programs';
 import { run } from '../../../src/cli/status/cli';
-import { isOurs } from '../../../src/cli/status/view';
 import { KubeObject } from '../../../src/core/manifests/kube-object';
 import { Fields } from '../../../src/core/manifests/value';
+import { isLibraryObject } from '../../../src/render/builtin/library-objects';
 import { appsOf, NAMES } from '../../examples/programs';
 import { releasedManifests, releasedPrograms, RELEASES } from '../../released/releases';
 import { FakeCluster } from '../cluster/fake-cluster';
@@ -95,7 +95,7 @@ function namespacesOf(manifests: readonly KubeObject[]): string[] {
   return [
     ...new Set(
       manifests
-        .filter((one) => isOurs(one) && !one.kind.startsWith('Role'))
+        .filter((one) => isLibraryObject(one) && !one.kind.startsWith('Role'))
         .flatMap(({ metadata }) => metadata.namespace ?? []),
     ),
   ];

@@ -1,7 +1,7 @@
 import { memoize } from './memoize';
 import { annotationOf, groupKindOf, KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
 import { at, asMaps } from '../../../core/manifests/value';
-import { claimTemplatesOf } from '../workloads/workload';
+import { claimTemplatesOf } from '../../../support/model/read/workload';
 
 /*
  * Objects that were read from a cluster, with `kubectl get --output yaml`. They include objects that controllers

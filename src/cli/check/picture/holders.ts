@@ -18,6 +18,7 @@ import {
   selectorIndex,
   toLabels,
 } from '../../../support/model/read/selectors';
+import { claimTemplatesOf } from '../../../support/model/read/workload';
 import { PodSet } from '../../../support/model/system';
 import { formatShortList } from '../../../support/model/words';
 import { isWorkload, RELEASE_KINDS } from '../../model/read/not-judged';
@@ -29,7 +30,6 @@ import { ManifestDiff } from '../diff/manifest-diff';
 import { groupByKeys, memoize } from '../diff/memoize';
 import { hasEphemeralData, serversOf } from '../servers/servers';
 import { surveyOf } from '../servers/verdicts';
-import { claimTemplatesOf } from '../workloads/workload';
 
 export interface Holder {
   /** Its previous manifest. */

@@ -10,10 +10,11 @@ import { asMap, at, Fields, isDeepEqual, isMap, unionOfKeys } from '../../../cor
 import { parseQuantity } from '../../../render/builtin/quantity';
 import { parseImage } from '../../../support/model/read/image';
 import { readPodVolume } from '../../../support/model/read/storage';
+import { claimTemplatesOf } from '../../../support/model/read/workload';
 import { Difference } from '../diff/difference';
 import { ManifestDiff } from '../diff/manifest-diff';
 import { inventoryOf, serversOf } from '../servers/servers';
-import { claimTemplatesOf, templatePath } from '../workloads/workload';
+import { templatePath } from '../workloads/workload';
 
 /** Other rules judge the nodes and zones that a volume can't leave. */
 const POD_TUNING =

@@ -14,6 +14,8 @@ import {
   objectNameOf,
 } from '../../../core/manifests/kube-object';
 import { asMap, at, isMap, scalarText } from '../../../core/manifests/value';
+import { isLibraryObject } from '../../../render/builtin/library-objects';
+import { claimTemplatesOf } from '../../../support/model/read/workload';
 import { ComparedEnvironment } from '../../access/changes';
 import { asOwner, formatOwner, ownerOf } from '../../repository/delivery/owner';
 import { originsOf } from '../../repository/source-locations';
@@ -21,8 +23,6 @@ import type { Rival } from '../diff/manifest-diff';
 import { groupByKeys } from '../diff/memoize';
 import { inventoryOf } from '../servers/servers';
 import { findKnownKind } from '../systems/known-kinds';
-import { isLibraryObject } from '../systems/library-objects';
-import { claimTemplatesOf } from '../workloads/workload';
 
 interface Claim {
   /** The same text for all that claim the same thing. */

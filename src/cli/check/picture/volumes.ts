@@ -7,9 +7,10 @@ import { asMap, asMaps, at, Fields, scalarText } from '../../../core/manifests/v
 import { readReferences, Reference } from '../../../support/model/read/references';
 import { lookUpInNamespaceOf, namespacedIndexKeys } from '../../../support/model/read/selectors';
 import { NON_DATA_PATH } from '../../../support/model/read/storage';
+import { claimTemplatesOf } from '../../../support/model/read/workload';
 import { groupByKeys, memoize } from '../diff/memoize';
 import { serversOf } from '../servers/servers';
-import { claimTemplatesOf, findPodTemplate } from '../workloads/workload';
+import { findPodTemplate } from '../workloads/workload';
 
 /** The volumes that end with their pod. */
 const TEMPORARY_VOLUMES = ['configMap', 'downwardAPI', 'emptyDir', 'ephemeral', 'image', 'projected', 'secret'];

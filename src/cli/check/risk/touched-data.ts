@@ -8,12 +8,14 @@ import { suggestsData } from '../../../catalogue/data-names';
 import { isStandardKind } from '../../../core/manifests/kinds';
 import { groupKindOf, KubeObject, labelOf, objectNameOf } from '../../../core/manifests/kube-object';
 import { at, Fields, isMap, asMap, asMaps, scalarText } from '../../../core/manifests/value';
+import { isLibraryObject } from '../../../render/builtin/library-objects';
 import {
   namespacedIndexKeys,
   toLabels,
   lookUpInNamespaceOf,
   selectorIndex,
 } from '../../../support/model/read/selectors';
+import { claimTemplatesOf } from '../../../support/model/read/workload';
 import { isWorkload, looksLikeDatabase, RELEASE_KINDS } from '../../model/read/not-judged';
 import { releaseDataSign } from '../../model/signs/releases';
 import { resourceDataSign } from '../../model/signs/resources';
@@ -25,8 +27,7 @@ import { groupByKeys, memoize } from '../diff/memoize';
 import { isSkippedFile, dataSignOfSkippedFile } from '../input/skipped-files';
 import { outlivesPod, podTemplateOf } from '../picture/volumes';
 import { inventoryOf, serversOf } from '../servers/servers';
-import { isLibraryObject } from '../systems/library-objects';
-import { claimTemplatesOf, findPodTemplate } from '../workloads/workload';
+import { findPodTemplate } from '../workloads/workload';
 
 type Objects = readonly KubeObject[];
 

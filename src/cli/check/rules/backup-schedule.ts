@@ -2,12 +2,12 @@ import { ChangeJudgement, ChangeRule } from './rule-definition';
 import { SUPPORTED_SYSTEMS } from '../../../catalogue/systems';
 import { KubeObject, labelOf, objectNameOf } from '../../../core/manifests/kube-object';
 import { BACKUP_CRON_JOB, BackupScheduleKind, readSchedule } from '../../../render/backup-schedules';
+import { isLibraryObject } from '../../../render/builtin/library-objects';
 import { INSTANCE_LABEL } from '../../../render/builtin/names';
 import { readDeclaredGuarantees } from '../../model/read/declared-guarantees';
 import { differencesUnder } from '../diff/change';
 import { Change } from '../diff/manifest-diff';
 import { ChangeClass } from '../risk/change-class';
-import { isLibraryObject } from '../systems/library-objects';
 
 const BACKUP_SCHEDULE_KINDS = [BACKUP_CRON_JOB, ...SUPPORTED_SYSTEMS.flatMap((one) => one.backupSchedule ?? [])];
 

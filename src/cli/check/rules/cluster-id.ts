@@ -2,13 +2,14 @@ import { ChangeJudgement, ChangeRule } from './rule-definition';
 import { SUPPORTED_SYSTEMS } from '../../../catalogue/systems';
 import { KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
 import { at, asMaps } from '../../../core/manifests/value';
+import { claimTemplatesOf } from '../../../support/model/read/workload';
 import { differencesUnder } from '../diff/change';
 import { Difference } from '../diff/difference';
 import { findCounterpart } from '../diff/lookup';
 import { ManifestDiff } from '../diff/manifest-diff';
 import { ChangeClass } from '../risk/change-class';
 import { configDataDifferences } from '../workloads/configuration';
-import { claimTemplatesOf, findPodTemplate, templatePath, workloadsReading } from '../workloads/workload';
+import { findPodTemplate, templatePath, workloadsReading } from '../workloads/workload';
 
 const CLUSTER_ID_VARIABLES = SUPPORTED_SYSTEMS.flatMap((system) => system.clusterIdVariables ?? []);
 

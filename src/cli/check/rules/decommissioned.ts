@@ -3,7 +3,7 @@ import { DRAINING_ANNOTATION } from '../../../render/builtin/annotations/member-
 import { differencesUnder } from '../diff/change';
 import { parseFieldPath } from '../diff/path';
 import { ChangeClass } from '../risk/change-class';
-import { findManualScaling } from '../systems/manual-scaling';
+import { findManualScaling } from '../systems/known-kinds';
 import { readDrainingOrdinals, formatMemberOrdinals } from '../workloads/scaling';
 
 export const DECOMMISSIONED: ChangeRule = {

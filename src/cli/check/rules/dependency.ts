@@ -1,5 +1,6 @@
 import { ChangeJudgement, ChangeRule } from './rule-definition';
 import { ACTING_METADATA } from '../../../catalogue/data-risks';
+import { isLibraryObject } from '../../../render/builtin/library-objects';
 import { Difference } from '../diff/difference';
 import { Change, ManifestDiff } from '../diff/manifest-diff';
 import { ADMISSION } from '../picture/admission';
@@ -8,7 +9,6 @@ import { holdersNaming, NEEDED_OBJECTS } from '../picture/needed-objects';
 import { OTHER_PODS } from '../picture/other-pods';
 import { SELECTORS } from '../picture/selectors';
 import { ChangeClass } from '../risk/change-class';
-import { isLibraryObject } from '../systems/library-objects';
 
 const TIE_FINDERS = [...NEEDED_OBJECTS, ...SELECTORS, ...ADMISSION, ...OTHER_PODS];
 

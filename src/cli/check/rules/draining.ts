@@ -2,7 +2,7 @@ import { ChangeRule } from './rule-definition';
 import { DRAINING_ANNOTATION } from '../../../render/builtin/annotations/member-state';
 import { differencesUnder } from '../diff/change';
 import { ChangeClass } from '../risk/change-class';
-import { findManualScaling } from '../systems/manual-scaling';
+import { findManualScaling } from '../systems/known-kinds';
 import { readDrainingOrdinals, formatMemberOrdinals } from '../workloads/scaling';
 import { ordinalsOf } from '../workloads/workload';
 

@@ -1,8 +1,8 @@
 import { ChangeRule } from './rule-definition';
 import { DRILL_CRON_JOB, readSchedule } from '../../../render/backup-schedules';
+import { isLibraryObject } from '../../../render/builtin/library-objects';
 import { differencesUnder } from '../diff/change';
 import { ChangeClass } from '../risk/change-class';
-import { isLibraryObject } from '../systems/library-objects';
 
 export const DRILL: ChangeRule = {
   id: 'change/drill',

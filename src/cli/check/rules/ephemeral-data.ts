@@ -2,6 +2,7 @@ import { ChangeJudgement, ChangeRule } from './rule-definition';
 import { Effect } from '../../../core/changes/known-kind';
 import { objectKeyOf, KubeObject } from '../../../core/manifests/kube-object';
 import { at } from '../../../core/manifests/value';
+import { isLibraryObject } from '../../../render/builtin/library-objects';
 import { Verdict } from '../../../support/model/verdict';
 import { differencesUnder } from '../diff/change';
 import { Difference } from '../diff/difference';
@@ -10,7 +11,6 @@ import { ChangeClass } from '../risk/change-class';
 import { DataServer, hasEphemeralData, serversOf, withRemedy } from '../servers/servers';
 import { surveyOf } from '../servers/verdicts';
 import { judgementsWithEffect } from '../systems/known-kinds';
-import { isLibraryObject } from '../systems/library-objects';
 import { rollsOutAutomatically } from '../workloads/rollout';
 
 export const EPHEMERAL_DATA: ChangeRule = {

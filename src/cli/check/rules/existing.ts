@@ -1,12 +1,12 @@
 import { ChangeRule } from './rule-definition';
 import { holdsData } from '../../../catalogue/data-kinds';
 import { KubeObject, labelOf, objectNameOf } from '../../../core/manifests/kube-object';
+import { isLibraryObject } from '../../../render/builtin/library-objects';
 import { INSTANCE_LABEL, NAME_LABEL } from '../../../render/builtin/names';
 import { ExternalSystem, readExternalSystem, readExternalSystems } from '../../command/external';
 import { addedObjects, removedObjects } from '../diff/added-objects';
 import { ManifestDiff } from '../diff/manifest-diff';
 import { ChangeClass } from '../risk/change-class';
-import { isLibraryObject } from '../systems/library-objects';
 
 const MOVE_DATA_REMEDY = 'stop the writers and copy the data first, and then let this rule through once';
 

@@ -1,10 +1,10 @@
 import { ChangeRule } from './rule-definition';
 import { FIXED_ANNOTATION_PREFIX } from '../../../render/builtin/annotations/member-state';
+import { isLibraryObject } from '../../../render/builtin/library-objects';
+import { claimTemplatesOf } from '../../../support/model/read/workload';
 import { differencesUnder } from '../diff/change';
 import { Difference } from '../diff/difference';
 import { ChangeClass } from '../risk/change-class';
-import { isLibraryObject } from '../systems/library-objects';
-import { claimTemplatesOf } from '../workloads/workload';
 
 /** The zones in which the library's init container lets a member start. */
 const ZONES_PATH = ['spec', 'template', 'spec', 'initContainers', '[prepare]', 'env', '[ZONES]', 'value'];

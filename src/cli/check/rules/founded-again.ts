@@ -2,9 +2,9 @@ import { ChangeRule } from './rule-definition';
 import { stringifyJson } from '../../../core/manifests/json-text';
 import { KubeObject, labelOf, objectNameOf, formatObjectName } from '../../../core/manifests/kube-object';
 import { at, asMaps } from '../../../core/manifests/value';
+import { isLibraryObject } from '../../../render/builtin/library-objects';
 import { BOOTSTRAP_MARKER_VARIABLE, INSTANCE_LABEL } from '../../../render/builtin/names';
 import { ChangeClass } from '../risk/change-class';
-import { isLibraryObject } from '../systems/library-objects';
 import { findPodTemplate } from '../workloads/workload';
 
 export const FOUNDED_AGAIN: ChangeRule = {

@@ -2,7 +2,7 @@ import { ChangeRule } from './rule-definition';
 import { at } from '../../../core/manifests/value';
 import { differencesUnder } from '../diff/change';
 import { ChangeClass } from '../risk/change-class';
-import { readChangeHint } from '../systems/library-objects';
+import { readChangeHint } from '../systems/known-kinds';
 
 export const IMMUTABLE_DATA: ChangeRule = {
   id: 'change/immutable-data',

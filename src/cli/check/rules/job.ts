@@ -5,7 +5,7 @@ import { isIgnoredHook } from '../delivery/lifecycle';
 import { differencesUnder } from '../diff/change';
 import { parseFieldPath } from '../diff/path';
 import { ChangeClass } from '../risk/change-class';
-import { readChangeHint } from '../systems/library-objects';
+import { readChangeHint } from '../systems/known-kinds';
 import { isNamedByContent } from '../workloads/tasks';
 
 const IMMUTABLE_PATHS = [

@@ -1,13 +1,13 @@
 import { ChangeRule } from './rule-definition';
 import { KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
 import { at } from '../../../core/manifests/value';
+import { isLibraryObject } from '../../../render/builtin/library-objects';
 import { differencesUnder } from '../diff/change';
 import { Difference } from '../diff/difference';
 import { objectsOfKind } from '../diff/lookup';
 import { ManifestDiff } from '../diff/manifest-diff';
 import { parseFieldPath } from '../diff/path';
 import { ChangeClass } from '../risk/change-class';
-import { isLibraryObject } from '../systems/library-objects';
 import { isPodImageChange, rollsOutAutomatically, resumesRollout } from '../workloads/rollout';
 import { ordinalsOf, templatePath } from '../workloads/workload';
 

@@ -1,12 +1,12 @@
 import { ChangeRule } from './rule-definition';
 import { Effect } from '../../../core/changes/known-kind';
 import { at } from '../../../core/manifests/value';
+import { claimTemplatesOf } from '../../../support/model/read/workload';
 import { differencesUnder } from '../diff/change';
 import { parseFieldPath } from '../diff/path';
 import { ChangeClass } from '../risk/change-class';
 import { judgementsWithEffect } from '../systems/known-kinds';
 import { describeOrphaningSteps } from '../workloads/recreation';
-import { claimTemplatesOf } from '../workloads/workload';
 
 const TEMPLATES_PATH = parseFieldPath('spec.volumeClaimTemplates');
 

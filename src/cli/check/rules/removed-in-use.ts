@@ -2,6 +2,7 @@ import { ChangeRule } from './rule-definition';
 import { isClusterScoped } from '../../../core/manifests/kinds';
 import { groupKindOf, KubeObject, objectNameOf, formatObjectName } from '../../../core/manifests/kube-object';
 import { at } from '../../../core/manifests/value';
+import { claimTemplatesOf } from '../../../support/model/read/workload';
 import { removedObjects } from '../diff/added-objects';
 import { findCounterpart } from '../diff/lookup';
 import { ManifestDiff } from '../diff/manifest-diff';
@@ -10,7 +11,7 @@ import { formatHolders } from '../picture/holders';
 import { holdersNamedBy, holdersNaming } from '../picture/needed-objects';
 import { ChangeClass } from '../risk/change-class';
 import { findKnownKind } from '../systems/known-kinds';
-import { claimTemplatesOf, findPodTemplate, workloadsReading } from '../workloads/workload';
+import { findPodTemplate, workloadsReading } from '../workloads/workload';
 
 export const REMOVED_IN_USE: ChangeRule = {
   id: 'change/removed-in-use',

@@ -5,6 +5,7 @@ import { stringifyJson } from '../../../core/manifests/json-text';
 import { groupKindOf, KubeObject, objectNameOf, formatObjectName } from '../../../core/manifests/kube-object';
 import { at } from '../../../core/manifests/value';
 import { parseImage } from '../../../support/model/read/image';
+import { claimTemplatesOf } from '../../../support/model/read/workload';
 import { isWorkload } from '../../model/read/not-judged';
 import { describeDeletion, findRetentionReason } from '../delivery/lifecycle';
 import { addedObjects, removedObjects } from '../diff/added-objects';
@@ -15,7 +16,7 @@ import { claimNamedBy, claimNamesOf, workloadsMounting, writersOf } from '../pic
 import { ChangeClass } from '../risk/change-class';
 import { serversOf } from '../servers/servers';
 import { judgementsWithEffect, findKnownKind } from '../systems/known-kinds';
-import { claimTemplatesOf, claimRetentionPolicy } from '../workloads/workload';
+import { claimRetentionPolicy } from '../workloads/workload';
 
 export const REMOVED_STATE: ChangeRule = {
   id: 'change/removed-state',

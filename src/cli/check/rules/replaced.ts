@@ -6,7 +6,7 @@ import { differencesUnder } from '../diff/change';
 import { Difference } from '../diff/difference';
 import { Change } from '../diff/manifest-diff';
 import { ChangeClass } from '../risk/change-class';
-import { readChangeHint } from '../systems/library-objects';
+import { readChangeHint } from '../systems/known-kinds';
 
 /** Immutable fields of objects that hold no data and run no pods. */
 const IMMUTABLE_FIELDS: Record<string, string[]> = {

@@ -1,10 +1,11 @@
 import { ChangeRule } from './rule-definition';
+import { claimTemplatesOf } from '../../../support/model/read/workload';
 import { differencesUnder } from '../diff/change';
 import { parseFieldPath } from '../diff/path';
 import { ChangeClass } from '../risk/change-class';
-import { findManualScaling } from '../systems/manual-scaling';
+import { findManualScaling } from '../systems/known-kinds';
 import { hasFullCopies, formatMemberOrdinals, restoresState, findScaling } from '../workloads/scaling';
-import { claimTemplatesOf, templatePath } from '../workloads/workload';
+import { templatePath } from '../workloads/workload';
 
 export const REPLICAS: ChangeRule = {
   id: 'change/replicas',

@@ -1,12 +1,12 @@
 import { ChangeRule } from './rule-definition';
 import { holdsData } from '../../../catalogue/data-kinds';
 import { Effect } from '../../../core/changes/known-kind';
+import { claimTemplatesOf } from '../../../support/model/read/workload';
 import { Difference } from '../diff/difference';
 import { Change } from '../diff/manifest-diff';
 import { ChangeClass } from '../risk/change-class';
 import { judgementsWithEffect, findKnownKind } from '../systems/known-kinds';
 import { formatMemberOrdinals, findScaling } from '../workloads/scaling';
-import { claimTemplatesOf } from '../workloads/workload';
 
 export const SCALE_IN_UNKNOWN: ChangeRule = {
   id: 'change/scale-in-unknown',

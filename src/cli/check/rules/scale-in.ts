@@ -1,11 +1,11 @@
 import { ChangeRule } from './rule-definition';
 import { Effect } from '../../../core/changes/known-kind';
+import { isLibraryObject } from '../../../render/builtin/library-objects';
+import { claimTemplatesOf } from '../../../support/model/read/workload';
 import { ChangeClass } from '../risk/change-class';
-import { judgementsWithEffect } from '../systems/known-kinds';
-import { isLibraryObject } from '../systems/library-objects';
-import { findManualScaling } from '../systems/manual-scaling';
+import { findManualScaling, judgementsWithEffect } from '../systems/known-kinds';
 import { formatMemberOrdinals, findScaling } from '../workloads/scaling';
-import { claimTemplatesOf, claimRetentionPolicy } from '../workloads/workload';
+import { claimRetentionPolicy } from '../workloads/workload';
 
 export const SCALE_IN: ChangeRule = {
   id: 'change/scale-in',

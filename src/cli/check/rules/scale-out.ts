@@ -1,8 +1,8 @@
 import { ChangeRule } from './rule-definition';
+import { isLibraryObject } from '../../../render/builtin/library-objects';
 import { Change } from '../diff/manifest-diff';
 import { ChangeClass } from '../risk/change-class';
-import { isLibraryObject } from '../systems/library-objects';
-import { findManualScaling } from '../systems/manual-scaling';
+import { findManualScaling } from '../systems/known-kinds';
 import { hasFullCopies, formatMemberOrdinals, restoresState, findScaling } from '../workloads/scaling';
 
 export const SCALE_OUT: ChangeRule = {

@@ -1,10 +1,11 @@
 import { ChangeRule } from './rule-definition';
 import { SUSPENDED_ANNOTATION } from '../../../render/builtin/annotations/member-state';
+import { claimTemplatesOf } from '../../../support/model/read/workload';
 import { differencesUnder } from '../diff/change';
 import { parseFieldPath } from '../diff/path';
 import { ChangeClass } from '../risk/change-class';
 import { isSuspended } from '../workloads/suspension';
-import { claimTemplatesOf, claimRetentionPolicy } from '../workloads/workload';
+import { claimRetentionPolicy } from '../workloads/workload';
 
 const SUSPENSION_PATHS = [
   ...['spec.replicas', 'spec.persistentVolumeClaimRetentionPolicy.whenScaled', 'spec.template'].map(parseFieldPath),

@@ -1,4 +1,5 @@
 import { ChangeJudgement, ChangeRule } from './rule-definition';
+import { isLibraryObject } from '../../../render/builtin/library-objects';
 import { differencesUnder } from '../diff/change';
 import { Difference } from '../diff/difference';
 import { Change, ManifestDiff } from '../diff/manifest-diff';
@@ -8,7 +9,6 @@ import { unknownPatchDowngrades } from '../servers/operator-databases';
 import { describeUnknownFolder, folderDifferences } from '../servers/server-folders';
 import { describeUnknownImageEffect } from '../servers/server-images';
 import { containerDifferences, affectedDurableServers, withRemedy } from '../servers/servers';
-import { isLibraryObject } from '../systems/library-objects';
 import { movedClaimMounts } from '../workloads/mounts';
 import { findPodTemplate, templatePath } from '../workloads/workload';
 

@@ -2,6 +2,7 @@ import { ChangeRule } from './rule-definition';
 import { isStandardKind } from '../../../core/manifests/kinds';
 import { KubeObject } from '../../../core/manifests/kube-object';
 import { at } from '../../../core/manifests/value';
+import { isLibraryObject } from '../../../render/builtin/library-objects';
 import { asOwner, readersOf } from '../../repository/delivery/owner';
 import { formatObstacle, Obstacle } from '../../repository/obstacle';
 import { addedObjects } from '../diff/added-objects';
@@ -13,7 +14,6 @@ import { ChangeClass } from '../risk/change-class';
 import { dataSignOfChange } from '../risk/touched-data';
 import { CRD_KIND } from '../schema/crd-versions';
 import { findKnownKind } from '../systems/known-kinds';
-import { isLibraryObject } from '../systems/library-objects';
 
 export const UNKNOWN_KIND: ChangeRule = {
   id: 'change/unknown-kind',

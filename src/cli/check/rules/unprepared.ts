@@ -2,11 +2,11 @@ import { ChangeRule } from './rule-definition';
 import { Effect } from '../../../core/changes/known-kind';
 import { annotationOf, KubeObject, labelOf, objectNameOf } from '../../../core/manifests/kube-object';
 import { CREATED_CONFIG_MAPS_ANNOTATION, WAITS_FOR_ANNOTATION } from '../../../render/builtin/annotations/change-hints';
+import { isLibraryObject } from '../../../render/builtin/library-objects';
 import { INSTANCE_LABEL } from '../../../render/builtin/names';
 import { ManifestDiff } from '../diff/manifest-diff';
 import { ChangeClass } from '../risk/change-class';
-import { judgementsWithEffect } from '../systems/known-kinds';
-import { readChangeHint, isLibraryObject } from '../systems/library-objects';
+import { judgementsWithEffect, readChangeHint } from '../systems/known-kinds';
 
 export const UNPREPARED: ChangeRule = {
   id: 'change/unprepared',

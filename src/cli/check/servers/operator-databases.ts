@@ -4,11 +4,11 @@ import { findUpgradeValidator, judgePatchDowngrade } from '../../../catalogue/up
 import { UpgradeProblem } from '../../../core/changes/transition';
 import { groupKindOf, KubeObject } from '../../../core/manifests/kube-object';
 import { at } from '../../../core/manifests/value';
+import { isLibraryObject } from '../../../render/builtin/library-objects';
 import { parseImage } from '../../../support/model/read/image';
 import { parseDatabaseImage } from '../../../systems/database-images';
 import { Change } from '../diff/manifest-diff';
 import { Path, parseFieldPath } from '../diff/path';
-import { isLibraryObject } from '../systems/library-objects';
 
 /** A database and the field that sets its version. */
 interface Database {

@@ -7,8 +7,8 @@ import { SOFTWARE } from '../../../catalogue/systems';
 import { findUpgradeValidator, judgePatchDowngrade } from '../../../catalogue/upgrades';
 import { UpgradeProblem, UpgradeValidator } from '../../../core/changes/transition';
 import { compareVersions } from '../../../core/props/version';
+import { isLibraryObject } from '../../../render/builtin/library-objects';
 import { findDistribution, Image } from '../../../support/model/read/image';
-import { isLibraryObject } from '../systems/library-objects';
 
 const MIGRATION_REMEDY = 'keep the image, or copy the data into a new installation with a dump or by replication';
 

@@ -7,11 +7,11 @@ import { DataServer, inventoryOf, podSpecPath, ServerChange } from './servers';
 import { Effect } from '../../../core/changes/known-kind';
 import { KubeObject } from '../../../core/manifests/kube-object';
 import { at, asMaps, Fields, isDeepEqual, scalarText } from '../../../core/manifests/value';
+import { isLibraryObject } from '../../../render/builtin/library-objects';
 import { isUnrelatedFile } from '../../../support/model/read/setting-list';
 import { mayConfigure, readDataEntries } from '../../../support/model/read/setting-sources';
 import { podSpecOf } from '../../../support/model/read/workload';
 import { ManifestDiff } from '../diff/manifest-diff';
-import { isLibraryObject } from '../systems/library-objects';
 
 /** The volume at a path. */
 interface MountedFiles {

@@ -8,13 +8,13 @@ import { Effect } from '../../../core/changes/known-kind';
 import { KubeObject } from '../../../core/manifests/kube-object';
 import { excludedLabelValues, permittedLabelValues } from '../../../core/manifests/node-selection';
 import { at, asMap, asMaps, Fields, isDeepEqual } from '../../../core/manifests/value';
+import { isLibraryObject } from '../../../render/builtin/library-objects';
 import { isZoneKey } from '../../../support/model/read/selectors';
 import { Mount, NON_DATA_PATH, writableMounts } from '../../../support/model/read/storage';
 import { podSpecOf } from '../../../support/model/read/workload';
 import { permittedNodes } from '../../model/judge/scheduling-rules';
 import { ManifestDiff } from '../diff/manifest-diff';
 import { findKnownKind } from '../systems/known-kinds';
-import { isLibraryObject } from '../systems/library-objects';
 
 /** The fields of a pod's spec that choose its node. */
 const NODE_FIELDS = [['nodeName'], ['nodeSelector'], ['affinity', 'nodeAffinity']];

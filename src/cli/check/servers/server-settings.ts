@@ -10,6 +10,7 @@ import { Effect } from '../../../core/changes/known-kind';
 import { KubeObject, labelOf } from '../../../core/manifests/kube-object';
 import { at, asMaps, isMap, unionOfKeys } from '../../../core/manifests/value';
 import { HIDDEN_VALUE } from '../../../core/secrets/hide-secrets';
+import { isLibraryObject } from '../../../render/builtin/library-objects';
 import { NAME_LABEL } from '../../../render/builtin/names';
 import { parseQuantity } from '../../../render/builtin/quantity';
 import { isText } from '../../../support/model/read/command-syntax';
@@ -23,7 +24,6 @@ import { readSettingsFields } from '../../model/settings/operator-fields';
 import { Difference } from '../diff/difference';
 import { Change } from '../diff/manifest-diff';
 import { isUnder, Path, pathKey } from '../diff/path';
-import { isLibraryObject } from '../systems/library-objects';
 
 /** Returns the effects of the changed settings of a server in a workload. A cache without a volume has none. */
 export function settingEffects(change: ServerChange): ServerEffect[] {

@@ -5,6 +5,7 @@
 
 import { groupKindOf, KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
 import { scalarText } from '../../../core/manifests/value';
+import { isLibraryObject } from '../../../render/builtin/library-objects';
 import { Inventory } from '../../../support/model/read/inventory';
 import { isDurable } from '../../../support/model/read/storage';
 import { readPodSet } from '../../../support/model/read/workload';
@@ -17,7 +18,6 @@ import { Change, ManifestDiff } from '../diff/manifest-diff';
 import { groupByKeys, memoize } from '../diff/memoize';
 import { Path } from '../diff/path';
 import { ChangeJudgement } from '../rules/rule-definition';
-import { isLibraryObject } from '../systems/library-objects';
 import { templatePath, workloadsReading } from '../workloads/workload';
 
 /** A container that runs a server with data. */

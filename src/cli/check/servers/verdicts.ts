@@ -14,6 +14,7 @@ import {
   ObjectName,
   objectNameOf,
 } from '../../../core/manifests/kube-object';
+import { isLibraryObject } from '../../../render/builtin/library-objects';
 import { INSTANCE_LABEL } from '../../../render/builtin/names';
 import { System, totalReplicas } from '../../../support/model/system';
 import { Judgement } from '../../../support/model/verdict';
@@ -25,7 +26,6 @@ import { findCounterpart } from '../diff/lookup';
 import { ManifestDiff } from '../diff/manifest-diff';
 import { groupByKeys, memoize } from '../diff/memoize';
 import { dataSignOfChange } from '../risk/touched-data';
-import { isLibraryObject } from '../systems/library-objects';
 
 /** The data systems among objects. Each is judged at its first use. */
 export const surveyOf = memoize((objects: readonly KubeObject[]) => {

@@ -1,6 +1,9 @@
-import { RESOURCES } from '../../../catalogue/systems';
+import { findConstructOf, RESOURCES } from '../../../catalogue/systems';
 import { Consequence, Effect, KnownKind } from '../../../core/changes/known-kind';
-import { groupKindOf, KubeObject } from '../../../core/manifests/kube-object';
+import { ManualScaling } from '../../../core/changes/manual-scaling';
+import { annotationOf, groupKindOf, KubeObject } from '../../../core/manifests/kube-object';
+import { CHANGE_HINT_ANNOTATION } from '../../../render/builtin/annotations/change-hints';
+import { isLibraryObject } from '../../../render/builtin/library-objects';
 import { Change, ManifestDiff } from '../diff/manifest-diff';
 import { memoize } from '../diff/memoize';
 import { isUnder, Path } from '../diff/path';
@@ -37,4 +40,14 @@ export function judgementsWithEffect(
     const remedy = [...new Set(matching.map((one) => one.remedy))].join('. ');
     return matching.length > 0 ? [{ ...field, remedy, impossible: matching.some((one) => one.impossible) }] : [];
   });
+}
+
+/** Returns the hint how to change the object in the program, if the object has one. */
+export function readChangeHint(object: KubeObject | undefined): string | undefined {
+  return isLibraryObject(object) ? annotationOf(object, CHANGE_HINT_ANNOTATION) : undefined;
+}
+
+/** Returns the scaling instructions of the object's system, if its members must be drained by hand. */
+export function findManualScaling(object: KubeObject | undefined): ManualScaling | undefined {
+  return object && isLibraryObject(object) ? findConstructOf(object)?.manualScaling : undefined;
 }

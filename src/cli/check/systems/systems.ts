@@ -1,4 +1,3 @@
-import { isLibraryObject } from './library-objects';
 import { mountedConfigMapsReader } from './mounted-config-maps';
 import { CONSTRUCTS, findConstructOf, SUPPORTED_SYSTEMS } from '../../../catalogue/systems';
 import { DeclaredSystem, SystemChange, SystemWorkload } from '../../../core/changes/system-change';
@@ -8,6 +7,7 @@ import { annotationOf, groupKindOf, KubeObject, labelOf, objectNameOf } from '..
 import { at, Fields, isMap, asMap, asMaps } from '../../../core/manifests/value';
 import { VERSION_ANNOTATION } from '../../../render/builtin/annotations/member-state';
 import { sortedJson } from '../../../render/builtin/content-hash';
+import { isLibraryObject } from '../../../render/builtin/library-objects';
 import { COMPONENT_LABEL, INSTANCE_LABEL, NAME_LABEL } from '../../../render/builtin/names';
 import { Consumer, sharedGroupChanges } from '../../../workloads/stream/changes/shared-groups';
 import type { Change } from '../diff/manifest-diff';

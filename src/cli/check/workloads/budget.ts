@@ -1,9 +1,10 @@
-import { claimTemplatesOf, findPodTemplate } from './workload';
+import { findPodTemplate } from './workload';
 import { evictionsAllowed } from '../../../core/manifests/evictions';
 import { stringifyJson } from '../../../core/manifests/json-text';
 import { objectKeyOf, groupKindOf, KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
 import { selectsLabels } from '../../../core/manifests/node-selection';
 import { at, asMap, asMaps } from '../../../core/manifests/value';
+import { claimTemplatesOf } from '../../../support/model/read/workload';
 import { objectsOfKind } from '../diff/lookup';
 import { groupByKeys, memoize } from '../diff/memoize';
 

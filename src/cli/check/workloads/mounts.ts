@@ -1,6 +1,7 @@
-import { claimTemplatesOf, findPodTemplate } from './workload';
+import { findPodTemplate } from './workload';
 import { KubeObject } from '../../../core/manifests/kube-object';
 import { at, asMaps } from '../../../core/manifests/value';
+import { claimTemplatesOf } from '../../../support/model/read/workload';
 
 /** A container's mount of a PVC, or of a folder in it. */
 interface ClaimMount {

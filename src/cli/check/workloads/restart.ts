@@ -8,6 +8,7 @@ import { findConstructOf } from '../../../catalogue/systems';
 import { Effect } from '../../../core/changes/known-kind';
 import { groupKindOf, KubeObject, objectKeyOf } from '../../../core/manifests/kube-object';
 import { at } from '../../../core/manifests/value';
+import { isLibraryObject } from '../../../render/builtin/library-objects';
 import { System } from '../../../support/model/system';
 import { Change, ManifestDiff } from '../diff/manifest-diff';
 import { groupByKeys, memoize } from '../diff/memoize';
@@ -15,7 +16,6 @@ import { isUnder, Path } from '../diff/path';
 import { ChangeClass } from '../risk/change-class';
 import { surveyOf } from '../servers/verdicts';
 import { consequencesAt } from '../systems/known-kinds';
-import { isLibraryObject } from '../systems/library-objects';
 
 /** `rolling`: the workload serves meanwhile. `downtime`: it does not. `held`: the restart waits for a later change. */
 export type Restart = 'rolling' | 'downtime' | 'held';

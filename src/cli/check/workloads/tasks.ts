@@ -1,7 +1,7 @@
 import { groupKindOf, KubeObject, labelOf, objectNameOf } from '../../../core/manifests/kube-object';
 import { at, asMaps } from '../../../core/manifests/value';
+import { isLibraryObject } from '../../../render/builtin/library-objects';
 import { COMPONENT_LABEL, JOB_SELECTOR_VARIABLE } from '../../../render/builtin/names';
-import { isLibraryObject } from '../systems/library-objects';
 
 /**
  * The names of a task's Job and of the ConfigMap with its scripts end with a hash of their content:

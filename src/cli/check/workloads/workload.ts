@@ -53,11 +53,6 @@ function wholeNumberOr(value: unknown, fallback: number): number {
   return typeof value === 'number' && Number.isSafeInteger(value) && value >= 0 ? value : fallback;
 }
 
-/** Returns the claim templates of a StatefulSet. Each pod gets a separate volume from each template. */
-export function claimTemplatesOf(object: KubeObject | undefined): Fields[] {
-  return asMaps(at(object, 'spec', 'volumeClaimTemplates'));
-}
-
 /** Returns whether the claims of a StatefulSet are retained or deleted `whenScaled` or `whenDeleted`. */
 export function claimRetentionPolicy(object: KubeObject | undefined, when: 'whenScaled' | 'whenDeleted'): string {
   return String(at(object, 'spec', 'persistentVolumeClaimRetentionPolicy', when) ?? 'Retain');

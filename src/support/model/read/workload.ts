@@ -15,7 +15,7 @@ export function podSpecOf(workload: KubeObject): Fields {
   return asMap(workload.kind === 'Pod' ? workload.spec : at(workload, 'spec', 'template', 'spec'));
 }
 
-export function claimTemplatesOf(workload: KubeObject): Fields[] {
+export function claimTemplatesOf(workload: KubeObject | undefined): Fields[] {
   return asMaps(at(workload, 'spec', 'volumeClaimTemplates'));
 }
 

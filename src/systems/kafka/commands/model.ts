@@ -2,6 +2,7 @@ import { KAFKA_LIVE } from './live';
 import { KubeObject, labelOf, objectNameOf } from '../../../core/manifests/kube-object';
 import { groupByKeys, memoize } from '../../../core/manifests/lookups';
 import { at, asMaps, scalarText } from '../../../core/manifests/value';
+import { INSTANCE_LABEL } from '../../../render/builtin/names';
 import { quorumCondition } from '../../../support/model/conditions/quorum';
 import { replicatedDataCondition } from '../../../support/model/conditions/replicated-data';
 import { bitnamiFamily, OFFICIAL_IMAGE, officialFamily, settingPattern } from '../../../support/model/data-definition';
@@ -123,10 +124,8 @@ export interface Topic {
   readonly minInSync?: SourcedValue<number>;
 }
 
-const INSTANCE = 'app.kubernetes.io/instance';
-
 const jobsByInstance = memoize((inventory: Inventory) =>
-  groupByKeys(inventory.ofKind('batch/Job'), (job) => [labelOf(job, INSTANCE) ?? []].flat()),
+  groupByKeys(inventory.ofKind('batch/Job'), (job) => [labelOf(job, INSTANCE_LABEL) ?? []].flat()),
 );
 
 /**
@@ -145,7 +144,7 @@ function mountedTopics(job: KubeObject, inventory: Inventory): string {
  * name, partitions and copies.
  */
 function topicsOfJobs({ source, labels }: Pool, inventory: Inventory): Topic[] {
-  const jobs = (jobsByInstance(inventory).get(labels[INSTANCE]) ?? []).filter((job) =>
+  const jobs = (jobsByInstance(inventory).get(labels[INSTANCE_LABEL]) ?? []).filter((job) =>
     sharesNamespace(objectNameOf(job).namespace, objectNameOf(source).namespace),
   );
   return jobs.flatMap((job) =>

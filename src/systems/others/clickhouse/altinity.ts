@@ -1,6 +1,7 @@
 import { CLICKHOUSE_KEEPER } from './keeper';
 import { CLICKHOUSE, tablesCondition } from './model';
 import { Fields } from '../../../core/manifests/value';
+import { ZONE_LABEL } from '../../../core/platform/site';
 import { quorumCondition } from '../../../support/model/conditions/quorum';
 import { OperatorDefinition } from '../../../support/model/definition';
 import {
@@ -11,7 +12,6 @@ import {
   operatorPool,
   SpecField,
   withSharedBudget,
-  ZONE_KEY,
 } from '../../../support/model/operator-pools';
 import { DataVolume } from '../../../support/model/read/storage';
 import { SourcedValue, Pool } from '../../../support/model/system';
@@ -108,7 +108,7 @@ function hostPool(
   const labels = Object.fromEntries(Object.entries(operatorLabels).map(([key, value]) => [`${prefix}/${key}`, value]));
   const zoneRules = withNodeAffinity(
     pod.at('spec').map,
-    pod.at('zone.key').text ?? ZONE_KEY,
+    pod.at('zone.key').text ?? ZONE_LABEL,
     pod.at('zone.values').texts,
   );
   const mountNames = pod
@@ -136,7 +136,7 @@ function hostPool(
       ),
     advice: {
       node: 'add the podDistribution ShardAntiAffinity',
-      zone: `add the podDistribution ShardAntiAffinity with topologyKey: ${ZONE_KEY}`,
+      zone: `add the podDistribution ShardAntiAffinity with topologyKey: ${ZONE_LABEL}`,
     },
     volume:
       findTemplate('volumeClaimTemplates', 'dataVolumeClaimTemplate', 'volumeClaimTemplate')

@@ -1,4 +1,5 @@
 import { ELASTICSEARCH, nodeRole, readNodeRoles, searchClusterDesign } from './model';
+import { ZONE_LABEL } from '../../../core/platform/site';
 import { OperatorDefinition } from '../../../support/model/definition';
 import {
   withNodeAffinity,
@@ -6,7 +7,6 @@ import {
   SpecField,
   withSpreadConstraint,
   withSharedBudget,
-  ZONE_KEY,
 } from '../../../support/model/operator-pools';
 import { DisruptionBudget, Pool, totalReplicas, poolsWithRole } from '../../../support/model/system';
 
@@ -69,7 +69,7 @@ function nodeSetPool(set: SpecField): Pool {
   const hasDefaultClaim =
     !set.at('volumeClaimTemplates').isSet &&
     !pod.at('volumes').items.some((one) => one.at('name').text === DATA_VOLUME_NAME);
-  const key = zones.at('topologyKey').text ?? ZONE_KEY;
+  const key = zones.at('topologyKey').text ?? ZONE_LABEL;
   return operatorPool({
     name,
     role,

@@ -1,4 +1,5 @@
 import { patroniCondition, POSTGRESQL } from './model';
+import { ZONE_LABEL } from '../../../core/platform/site';
 import { statelessCondition } from '../../../support/model/conditions/stateless';
 import { OperatorDefinition } from '../../../support/model/definition';
 import {
@@ -7,7 +8,6 @@ import {
   withoutEmptyPools,
   SpecField,
   withSurgeRollout,
-  ZONE_KEY,
 } from '../../../support/model/operator-pools';
 import { Settings } from '../../../support/model/read/settings';
 
@@ -52,7 +52,7 @@ export const ZALANDO: OperatorDefinition = {
       },
       advice: {
         node: 'set enable_pod_antiaffinity in the operator, then accept the finding',
-        zone: `set enable_pod_antiaffinity and pod_antiaffinity_topology_key: ${ZONE_KEY} in the operator, which restarts all its clusters, then accept the finding`,
+        zone: `set enable_pod_antiaffinity and pod_antiaffinity_topology_key: ${ZONE_LABEL} in the operator, which restarts all its clusters, then accept the finding`,
       },
     });
     const hasPooler = spec.map.enableConnectionPooler ?? spec.at('connectionPooler').isSet;

@@ -1,5 +1,6 @@
 import { REDIS, redisClusterCondition, VALKEY } from './model';
 import { Fields } from '../../../core/manifests/value';
+import { ZONE_LABEL } from '../../../core/platform/site';
 import { OperatorDefinition } from '../../../support/model/definition';
 import {
   podDemand,
@@ -12,7 +13,6 @@ import {
   withSpreadConstraint,
   findVersionTag,
   withSharedBudget,
-  ZONE_KEY,
 } from '../../../support/model/operator-pools';
 import { describeShards } from '../../../support/model/words';
 
@@ -74,7 +74,7 @@ function schedulingFields(scheduling: SpecField, shard: Fields): Fields {
   if (isRequired('node.spread.shard')) rules = withAntiAffinity(rules, HOSTNAME_KEY, shard);
   if (isRequired('node.spread.pods')) rules = withSpreadConstraint(rules, HOSTNAME_KEY, cluster);
   if (isRequired('zone.spread.shard') || scheduling.at('zone.pinning.zones').texts.length > 2) {
-    rules = withSpreadConstraint(rules, ZONE_KEY, shard);
+    rules = withSpreadConstraint(rules, ZONE_LABEL, shard);
   }
-  return isRequired('zone.spread.pods') ? withSpreadConstraint(rules, ZONE_KEY, cluster) : rules;
+  return isRequired('zone.spread.pods') ? withSpreadConstraint(rules, ZONE_LABEL, cluster) : rules;
 }

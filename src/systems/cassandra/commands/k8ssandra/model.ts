@@ -1,5 +1,6 @@
 import { K8SSANDRA_LIVE } from './live';
 import { KubeObject, labelOf } from '../../../../core/manifests/kube-object';
+import { ZONE_LABEL } from '../../../../core/platform/site';
 import { ManagedSystem, OperatorDefinition } from '../../../../support/model/definition';
 import {
   podDemand,
@@ -9,7 +10,6 @@ import {
   operatorPool,
   SpecField,
   withSharedBudget,
-  ZONE_KEY,
 } from '../../../../support/model/operator-pools';
 import { Pool } from '../../../../support/model/system';
 import { CASSANDRA, keyspacesCondition, SCYLLA } from '../model';
@@ -105,7 +105,7 @@ function rackPools(datacenter: SpecField, shared: SpecField, medusa: SpecField):
       ...datacenter.at('nodeSelector').map,
       ...datacenter.at('nodeAffinityLabels').map,
       ...rack.at('nodeAffinityLabels').map,
-      ...(rack.at('zone').isSet && { [ZONE_KEY]: rack.map.zone }),
+      ...(rack.at('zone').isSet && { [ZONE_LABEL]: rack.map.zone }),
     };
     const rules = {
       ...pod.at('spec').map,

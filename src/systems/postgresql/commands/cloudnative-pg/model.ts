@@ -1,6 +1,7 @@
 import { CLOUDNATIVE_PG_LIVE } from './live';
 import { isReplica } from './sites';
 import { at, Fields, asMaps } from '../../../../core/manifests/value';
+import { ZONE_LABEL } from '../../../../core/platform/site';
 import { failoverCondition } from '../../../../support/model/conditions/primary';
 import { statelessCondition } from '../../../../support/model/conditions/stateless';
 import { OperatorDefinition } from '../../../../support/model/definition';
@@ -12,7 +13,6 @@ import {
   SpecField,
   withAntiAffinity,
   withoutEmptyPools,
-  ZONE_KEY,
 } from '../../../../support/model/operator-pools';
 import { Inventory } from '../../../../support/model/read/inventory';
 import { DisruptionBudget, HelperPods, PodDemand, Pool, ServingCondition } from '../../../../support/model/system';
@@ -48,7 +48,7 @@ export const CLOUDNATIVE_PG: OperatorDefinition = {
       effectiveScheduling: schedulingFields(spec, selector),
       advice: {
         node: 'set affinity.podAntiAffinityType: required',
-        zone: `set affinity.podAntiAffinityType: required and affinity.topologyKey: ${ZONE_KEY}`,
+        zone: `set affinity.podAntiAffinityType: required and affinity.topologyKey: ${ZONE_LABEL}`,
       },
       volume: spec.at('storage').claimVolume({
         ...spec.at('storage.pvcTemplate').map,

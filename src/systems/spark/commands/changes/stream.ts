@@ -15,7 +15,7 @@ import {
   readStateStore,
   StateStore,
 } from '../../../../workloads/stream/changes/stream-state';
-import { DRIVER } from '../../identity';
+import { CHECKPOINT_LOCATION, DRIVER } from '../../identity';
 
 /** A stream processor, as its manifests describe it. */
 interface DeclaredStream {
@@ -27,7 +27,6 @@ interface DeclaredStream {
   readonly sources: KafkaSource[];
 }
 
-const CHECKPOINT_SETTING = 'spark.sql.streaming.checkpointLocation';
 const PARTITIONS_SETTING = 'spark.sql.shuffle.partitions';
 
 /** Returns the changes of a stream processor. If it is removed, `after` is undefined, and `successor` may replace it. */
@@ -54,7 +53,7 @@ export function readStream(system: DeclaredSystem): DeclaredStream | undefined {
   const setting = (key: string): string | undefined =>
     at(application, 'sparkConf', key) ??
     driver?.command.find((word) => word.startsWith(`--conf=${key}=`))?.slice(`--conf=${key}=`.length);
-  const location = setting(CHECKPOINT_SETTING);
+  const location = setting(CHECKPOINT_LOCATION);
   if (location === undefined) return undefined;
   const template = driver ? JSON.parse(driver.template) : at(application, DRIVER, 'template');
   return {
