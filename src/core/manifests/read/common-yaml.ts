@@ -6,10 +6,10 @@
 
 import { parsePlainScalar } from './plain-value';
 
-/** What js-yaml shows of the node that it has read. */
+/** What js-yaml shows of the node that it reads. */
 interface ParserState {
   readonly input: string;
-  /** The offset of the end of the node. */
+  /** The offset of the node's start, or of its end when it has been read. */
   readonly position: number;
   readonly anchor: string | null;
   readonly tag: string | null;
@@ -19,12 +19,10 @@ interface ParserState {
 
 /** Characters that end a line for some readers, that YAML forbids, or that are byte order marks. */
 const UNUSUAL_CHARACTER = /[\0-\x08\x0b-\x1f\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]/;
-/** Syntax that js-yaml reads more freely. */
-const UNUSUAL_SYNTAX = [
-  /^(%|\.\.\.| *[|>])/m, // a directive, the end of a document, or a block without a key on its line
-  /^[ -]*\?(\s|$)|[[{,]( *\?|#)/m, // a key after a question mark, or a comment without a space
-  /^(\t| +\t[ \t]*(#|$))/m, // a tab that may be meant as indentation
-];
+/** A directive, the end of a document, or a tab that may be meant as indentation. */
+const UNUSUAL_LINE = /^(%|\.\.\.|\t| +\t[ \t]*(#|$))/m;
+/** What precedes a key that needs no colon. */
+const AFTER_QUESTION_MARK = /(?<=\? *)/y;
 /** What may follow a value on its line. A colon makes it a key. */
 const AFTER_VALUE = / *[\n,\]}]| +#|\0/y;
 /** The longest key that YAML allows has 1,024 characters. */
@@ -34,10 +32,11 @@ let load: ((text: string) => unknown) | undefined;
 
 /** Returns the value of a document with line feeds at the ends of its lines, or undefined if it is not common YAML. */
 export function tryParseCommonYaml(text: string): { readonly value: unknown } | undefined {
-  if (UNUSUAL_CHARACTER.test(text) || UNUSUAL_SYNTAX.some((pattern) => pattern.test(text))) return undefined;
+  if (UNUSUAL_CHARACTER.test(text) || UNUSUAL_LINE.test(text)) return undefined;
   load ??= createLoader();
   try {
-    return { value: load(text) ?? null };
+    const value = load(text) ?? null;
+    return typeof value === 'object' ? { value } : undefined;
   } catch {
     return undefined;
   }
@@ -52,7 +51,7 @@ function createLoader(): (text: string) => unknown {
 }
 
 function checkNode(event: 'open' | 'close', state: ParserState): void {
-  if (event === 'close' && !isCommonNode(state)) giveUp();
+  if (event === 'open' ? matchesAt(AFTER_QUESTION_MARK, state.input, state.position) : !isCommonNode(state)) giveUp();
 }
 
 function isCommonNode({ input, position, anchor, tag, kind, result }: ParserState): boolean {
@@ -64,8 +63,12 @@ function isCommonNode({ input, position, anchor, tag, kind, result }: ParserStat
   if (kind === 'mapping' && input[position - 1] === '}' && Object.values(result).includes(null)) return false;
   // js-yaml adds the items of an outer list to an inner one that ends with an empty item
   if (kind === 'sequence' && result.includes(null)) return false;
-  AFTER_VALUE.lastIndex = position;
-  return /\s/.test(input[position - 1]) || AFTER_VALUE.test(input);
+  return /\s/.test(input[position - 1]) || matchesAt(AFTER_VALUE, input, position);
+}
+
+function matchesAt(sticky: RegExp, text: string, offset: number): boolean {
+  sticky.lastIndex = offset;
+  return sticky.test(text);
 }
 
 function giveUp(): never {
