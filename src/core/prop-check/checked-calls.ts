@@ -5,7 +5,7 @@ import { refusePrivateConstructor } from './private-constructor';
 import { raise } from '../guarantees/message';
 import { runUserCall } from '../guarantees/user-calls';
 import { trackWarnings } from '../guarantees/warning-log';
-import { recordCall } from '../program/recording';
+import { recordCall } from './record/recording';
 
 type Callable = (this: unknown, ...args: any[]) => any;
 

@@ -10,6 +10,7 @@ import { ADDED } from '../rules/added';
 import { POD_TEMPLATE, UNREADY_POD_RISK } from '../rules/pod-template';
 import { REMOVED } from '../rules/removed';
 import { REMOVED_STATE } from '../rules/removed-state';
+import { RESTARTED } from '../rules/restarted';
 import { ROLLED_CONFIGURATION } from '../rules/rolled-configuration';
 import { TASK } from '../rules/task';
 import { DECLARED_API_VERSION } from '../systems/systems';
@@ -39,15 +40,19 @@ const RESTART_EFFECTS: Readonly<Record<Restart, string>> = {
   held: 'held restart of',
 };
 
-/** Divides advice into its first clause and the rest. A colon in code, as in `write replicas: 3`, ends no clause. */
+/** The end of a sentence, or a colon that is not in code such as `write replicas: 3`; neither in parentheses. */
+const END_OF_CLAUSE = /(?:\. (?=[A-Z])|(?<!\b(?:[Ww]rite|set|apply|declare|add|with|and) \S+): )(?![^(]*\))/;
+
+/** Divides advice into its first clause and the rest. */
 function splitAdvice(advice: string): [problem: string, instruction?: string] {
-  const end = /\. (?=[A-Z])|(?<!\b(?:[Ww]rite|set|apply|declare|add|with|and) \S+): /.exec(advice);
+  const end = END_OF_CLAUSE.exec(advice);
   return end ? [advice.slice(0, end.index), advice.slice(end.index + 2)] : [advice];
 }
 
 /** Whether a passing finding says more than that objects are replaced or pods restart. */
-export function hasOwnEffect({ rule, remedy, implied, is, class: changeClass }: ReportedFinding): boolean {
+export function hasOwnEffect({ object, rule, remedy, implied, is, class: changeClass }: ReportedFinding): boolean {
   if (changeClass === ChangeClass.DATA_MOVEMENT) return true;
+  if (rule === RESTARTED.id && object.apiVersion !== DECLARED_API_VERSION) return false;
   const isHash = typeof is === 'string' && /^(?=\d*[a-f])[0-9a-f]{8,}$/.test(is);
   return remedy !== undefined && !implied && !isHash && !OBJECT_RULES.includes(rule);
 }
@@ -93,7 +98,7 @@ export function describeNotice(group: readonly ReportedFinding[], status: Status
   const advice = finding.isUnwantedRestart && !isFailingClass(finding.class) ? UNWANTED_RESTART : remedy;
   const [first, rest] = advice === undefined ? [] : splitAdvice(advice);
   const [problem, instruction] = rest === undefined ? [undefined, first] : [first, rest];
-  const needsUndo = undo !== undefined && !/\bwrite \w+(:|\()/i.test(instruction ?? '');
+  const needsUndo = undo !== undefined && !/\bwrite [\w'.-]+[:(]/i.test(instruction ?? '');
   const fix = [instruction, needsUndo && `${instruction ? 'To undo the change, ' : ''}${undo}`].filter(Boolean);
   return {
     status,
@@ -127,7 +132,10 @@ export function describeRestarts(findings: readonly ReportedFinding[]): string {
   const removed = findings.filter(stopsPods);
   const sentence = (title: string, some: ReportedFinding[]) =>
     some.length > 0 && `${title}: ${formatShortList(listNames(some), MAX_RESTARTS)}.`;
-  const doubt = findings.some(({ judged }) => !judged) ? ' from the judged changes' : '';
+  // the downtime of a change that fails is in its advice
+  const judged = findings.some((finding) => !finding.judged) ? ' judged' : '';
+  const passing = findings.some((finding) => isFailingClass(finding.class)) ? ' that pass' : '';
+  const doubt = (judged || passing) && ` from the${judged} changes${passing}`;
   const sentences = [
     sentence('Rolling restart', rolling),
     rolling.some(({ remedy }) => remedy?.includes(UNREADY_POD_RISK)) && 'Apply only while all their pods are Ready.',

@@ -82,11 +82,16 @@ function callClue(construct: string, methods: readonly string[]): Clue {
 
 /** Returns the parts that only the old value has, and those that only the new one has. */
 function valueClues(was: string, is: string): Clue[] {
-  const [before, after] = [was, is].map((text) => new Set(text.match(/\w+(?:[.-]\w+)*/g)));
+  const [before, after] = [was, is].map((text) => new Set(text.match(/\w+(?:[.-]\w+)*/g)?.flatMap(withNumbers)));
   return [
     ...[...before].filter((part) => !after.has(part)).map((part) => `was ${part}` as const),
     ...[...after].filter((part) => !before.has(part)).map((part) => `is ${part}` as const),
   ];
+}
+
+/** Adds the longer numbers in a part, such as the major version in the tag `17.4-trixie`. */
+function withNumbers(part: string): string[] {
+  return [part, ...part.split(/[.-]/).filter((piece) => /^\d\d+$/.test(piece))];
 }
 
 function wordClues(path: string): Clue[] {

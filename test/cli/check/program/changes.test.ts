@@ -1,9 +1,16 @@
-import { JsonPatch, YamlOutputType } from 'cdk8s';
+import { Chart, JsonPatch, YamlOutputType } from 'cdk8s';
 import { EnvValue } from 'cdk8s-plus-27';
 import { Construct } from 'constructs';
 import { memory, Shop, ShopEdits, ShopFolders, storage } from './shop';
 import { REPORT_EXAMPLE } from '../../../../build/changes-md';
-import { KafkaVersion, ObjectStore, ValkeyCluster, ValkeyVersion } from '../../../../src';
+import {
+  KafkaVersion,
+  ObjectStore,
+  OperatorInstall,
+  StrimziOperator,
+  ValkeyCluster,
+  ValkeyVersion,
+} from '../../../../src';
 
 let folders: ShopFolders;
 beforeEach(() => {
@@ -250,6 +257,29 @@ describe('other edits', () => {
     );
   });
 
+  test('advice is not divided inside of parentheses, and its own code is not repeated', () => {
+    const retain = (millis: string) => ({
+      more: ({ events }: Shop) => events.addTopic('logs', { partitions: 1, config: { 'retention.ms': millis } }),
+    });
+    const text = report(retain('604800000'), retain('86400000'));
+    expect(text).toMatch(/older than 1 day \(before: 7 days\) .*\n +fix: write 'retention\.ms': '604800000'/);
+    expect(text).not.toContain('To undo');
+  });
+
+  test('the values of an installed operator', () => {
+    const install = (watches: string[]) => ({
+      more: ({ chart }: Shop) =>
+        new StrimziOperator(new Chart(chart.node.root, 'operators', { namespace: 'strimzi' }), 'strimzi', {
+          install: OperatorInstall.argoCd(),
+          version: '1.2.0',
+          watches,
+        }),
+    });
+    expect(report(install(['shop']), install(['shop', 'billing']))).toMatch(
+      /^.* 1 change.*\n\nStrimziOperator operators\/strimzi\n +\w+ +watches: with 'billing'/,
+    );
+  });
+
   test('if nothing shows which of two edits fails, neither is called ok', () => {
     const disguise = (text: string) =>
       text.replace(/"storage":\{.*?\((\d+)\)\)"\}/, (_, size) => `"first":"'x${size}'"`);
@@ -275,4 +305,17 @@ describe('other edits', () => {
     expect(out).toMatch(/^KafkaCluster shop\/events \(in test\S*\)\n {2}STOP +storage/m);
     expect(out).toMatch(/^KafkaCluster shop\/events \(in dev\S*, prod\S*\)\n {2}ok +resources/m);
   });
+});
+
+test('each of 300 changed topics has its own line with its own effect', () => {
+  const topics = (partitions: number) => ({
+    more: ({ events }: Shop) => {
+      for (let i = 0; i < 300; i++)
+        events.addTopic(`topic-${i}`, { partitions: i === 7 ? 4 - partitions : partitions });
+    },
+  });
+  const out = report(topics(1), topics(2));
+  expect(out).toMatch(/^must not be applied unchanged: 1 of 300 changes needs a fix\n/);
+  expect(out).toMatch(/STOP +topic topic-7, partitions: 3 -> 2 +impossible/);
+  expect(out.match(/ok +topic topic-\d+, partitions: 1 -> 2 +records with the same key/g)).toHaveLength(299);
 });

@@ -11,9 +11,9 @@ import {
   PyTorch,
   TrainingFiles,
   TrainingJob,
-} from '../../../src';
-import { parseProgramRecord } from '../../../src/core/manifests/program-record';
-import { declareShop, memory, ShopEdits, storage } from '../../cli/check/program/shop';
+} from '../../../../src';
+import { parseProgramRecord } from '../../../../src/core/manifests/program-record';
+import { declareShop, memory, ShopEdits, storage } from '../../../cli/check/program/shop';
 
 const commentsOf = (edits: ShopEdits) =>
   declareShop(edits)

@@ -1,5 +1,5 @@
 import { JsonPatch } from 'cdk8s';
-import { at, isMap } from '../manifests/value';
+import { at, isMap } from '../../manifests/value';
 
 /** Returns the paths of the fields that patches have changed, with `[name]` or `[0]` for the items of lists. */
 export function patchedPaths(patches: readonly JsonPatch[], manifest: unknown): string[][] {

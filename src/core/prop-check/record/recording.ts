@@ -5,9 +5,9 @@
 import { Construct } from 'constructs';
 import { DeclaredCall, programOf } from './program';
 import { Arguments, constructCode, KnownValue, writeArguments } from './prop-code';
-import { FACTORY, formatPropValue, Props } from '../manifests/program-record';
-import { Author, hasCurrentAuthor, runAsAuthor } from '../manifests/write/authors';
-import { Call, Library } from '../prop-check/library';
+import { FACTORY, formatPropValue, Props } from '../../manifests/program-record';
+import { Author, hasCurrentAuthor, runAsAuthor } from '../../manifests/write/authors';
+import { Call, Library } from '../library';
 
 /** The methods that change the manifests. The others read a value, or make one for a prop. */
 const DECLARING_METHOD = /^(add|admit|allow|connect|create|grant|revoke|share)/;

@@ -1,8 +1,8 @@
 import { ApiObject, Chart } from 'cdk8s';
 import { IConstruct } from 'constructs';
 import { patchedPaths } from './patched-paths';
-import { KubeObject, objectNameOf } from '../manifests/kube-object';
-import { groupByKeys, memoize } from '../manifests/lookups';
+import { KubeObject, objectNameOf } from '../../manifests/kube-object';
+import { groupByKeys, memoize } from '../../manifests/lookups';
 import {
   CallName,
   formatProgramRecord,
@@ -12,13 +12,13 @@ import {
   RecordedCall,
   RecordedObject,
   recordedName,
-} from '../manifests/program-record';
-import { isMap } from '../manifests/value';
-import { Author, creatorOf, grantedNamesOf, isCreatedByLibrary } from '../manifests/write/authors';
-import { endFilesWith, FileEnding } from '../manifests/write/file-endings';
-import type { PlainObject } from '../manifests/write/plain-object';
-import { enableSafeYamlQuoting } from '../manifests/write/yaml-quoting';
-import { readLibraryVersion } from '../props/library-version';
+} from '../../manifests/program-record';
+import { isMap } from '../../manifests/value';
+import { Author, creatorOf, grantedNamesOf, isCreatedByLibrary } from '../../manifests/write/authors';
+import { endFilesWith, FileEnding } from '../../manifests/write/file-endings';
+import type { PlainObject } from '../../manifests/write/plain-object';
+import { enableSafeYamlQuoting } from '../../manifests/write/yaml-quoting';
+import { readLibraryVersion } from '../../props/library-version';
 
 /** A call of the program. */
 export interface DeclaredCall extends CallName {

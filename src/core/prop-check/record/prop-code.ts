@@ -6,13 +6,13 @@
 import { hash } from 'crypto';
 import { Chart } from 'cdk8s';
 import { Construct, IConstruct } from 'constructs';
-import { memoize } from '../manifests/lookups';
-import { formatPropValue, Props, PropValue, UNKNOWN_CODE } from '../manifests/program-record';
-import { isObjectLiteral } from '../prop-check/code';
-import { findPropsParameter, Invocation, Library } from '../prop-check/library';
-import { codeForType, stringLiteralCode } from '../props/hint-code';
-import { hasToken } from '../props/tokens';
-import { hideSecrets } from '../secrets/hide-secrets';
+import { memoize } from '../../manifests/lookups';
+import { formatPropValue, Props, PropValue, UNKNOWN_CODE } from '../../manifests/program-record';
+import { codeForType, stringLiteralCode } from '../../props/hint-code';
+import { hasToken } from '../../props/tokens';
+import { hideSecrets } from '../../secrets/hide-secrets';
+import { isObjectLiteral } from '../code';
+import { findPropsParameter, Invocation, Library } from '../library';
 
 /** Longer code, such as a script, is replaced by its hash. */
 const MAX_CODE_LENGTH = 200;
@@ -48,7 +48,7 @@ export function writeArguments(
   const props = findPropsParameter(library.shapes, shape);
   const positional = args.slice(0, props?.position).flatMap((value, i) => {
     const [name, type] = parameters[Math.min(i, parameters.length - 1)] ?? [];
-    return value === undefined || type === undefined ? [] : shorten(writer.write(type, value, [name]));
+    return (value ?? undefined) === undefined || type === undefined ? [] : shorten(writer.write(type, value, [name]));
   });
   const options = props ? writer.writeStruct(props.struct, args[props.position] ?? {}, []) : {};
   return { positional, options, uses: writer.uses };
