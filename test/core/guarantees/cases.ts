@@ -223,8 +223,8 @@ export const CASES: Record<string, Case[]> = {
       when: 'a timeout below a limit that is too short as well',
       plan: processor([orders, { ...alerts, transactionSeconds: 300 }], slow({ takesSeconds: 900 })),
       says: [
-        'fix: set the checkpoint timeout to 729 s',
-        'fix: set the checkpoint timeout to 729 s (checkpoint.timeout), and set the transaction timeout to 900 s\n  or:  raise the limit of the sink to 1080 s, and set the transaction timeout to 1080 s\n  or:  guarantees: { delivery: Delivery.AT_LEAST_ONCE }',
+        "fix: config: { 'checkpoint.timeout': '729 s' }",
+        "fix: config: { 'checkpoint.timeout': '729 s' }, and write timeout: Duration.seconds(900) in Sink.transactional()\n  or:  raise the limit of the sink to 1080 s, and write timeout: Duration.seconds(1080) in Sink.transactional()\n  or:  guarantees: { delivery: Delivery.AT_LEAST_ONCE }",
       ],
     },
     {
@@ -240,7 +240,7 @@ export const CASES: Record<string, Case[]> = {
       plan: processor([orders, { ...alerts, transactionSeconds: 3600 }]),
       says: [
         'the sink events/alerts has a transaction timeout of 3600 s, but allows at most 900 s',
-        'fix: set the transaction timeout to 900 s\n  or:  raise the limit of the sink to 3600 s\n  or:  guarantees: { delivery: Delivery.AT_LEAST_ONCE }',
+        'fix: timeout: Duration.seconds(900) in Sink.transactional()\n  or:  raise the limit of the sink to 3600 s\n  or:  guarantees: { delivery: Delivery.AT_LEAST_ONCE }',
       ],
     },
     {
@@ -248,7 +248,7 @@ export const CASES: Record<string, Case[]> = {
       plan: processor([orders, { ...alerts, transactionSeconds: 60 }]),
       says: [
         'the sink events/alerts can lose records, because its transactions time out after 60 s but may be open for 60 s (60 s between checkpoints)',
-        'fix: set the transaction timeout to 120 s',
+        'fix: timeout: Duration.seconds(120) in Sink.transactional()',
       ],
     },
     {
@@ -256,7 +256,7 @@ export const CASES: Record<string, Case[]> = {
       plan: processor([orders, { ...alerts, transactionSeconds: 770 }], slow()),
       says: [
         'the sink events/alerts can lose records, because its transactions time out after 770 s but may be open for 770 s (60 s between checkpoints, 600 s for a checkpoint, 110 s for a restart)',
-        'fix: set the transaction timeout to 780 s',
+        'fix: timeout: Duration.seconds(780) in Sink.transactional()',
       ],
     },
     {
@@ -268,14 +268,14 @@ export const CASES: Record<string, Case[]> = {
       plan: processor([orders, alerts], slow({ takesSeconds: 900 })),
       says: [
         'the sink events/alerts can lose records, because its transactions time out after 900 s but may be open for 1070 s (60 s between checkpoints, 900 s for a checkpoint, 110 s for a restart)',
-        'fix: set the checkpoint timeout to 729 s (checkpoint.timeout)\n  or:  raise the limit of the sink to 1080 s, and set the transaction timeout to 1080 s\n  or:  guarantees: { delivery: Delivery.AT_LEAST_ONCE }',
+        "fix: config: { 'checkpoint.timeout': '729 s' }\n  or:  raise the limit of the sink to 1080 s, and write timeout: Duration.seconds(1080) in Sink.transactional()\n  or:  guarantees: { delivery: Delivery.AT_LEAST_ONCE }",
       ],
     },
     {
       when: 'checkpoints that are further apart than the sink allows',
       plan: processor([orders, alerts], slow({ everySeconds: 900 })),
       says: [
-        'fix: checkpointEvery: Duration.seconds(189)\n  or:  raise the limit of the sink to 1620 s, and set the transaction timeout to 1620 s\n  or:  guarantees: { delivery: Delivery.AT_LEAST_ONCE }',
+        'fix: checkpointEvery: Duration.seconds(189)\n  or:  raise the limit of the sink to 1620 s, and write timeout: Duration.seconds(1620) in Sink.transactional()\n  or:  guarantees: { delivery: Delivery.AT_LEAST_ONCE }',
       ],
     },
   ],
@@ -476,7 +476,7 @@ export const CASES: Record<string, Case[]> = {
       when: 'one copy acknowledges and a node may destroy it',
       plan: plan({ groups: [copies({ servesWith: 1, acknowledgedBy: 1 })] }),
       says: [
-        'a write is acknowledged when it is on 1 pod, so the loss of a node can destroy it',
+        'a lost node can destroy acknowledged writes, because only 1 pod has them',
         'fix: guarantees: { survives: Failure.NONE }\n  or:  guarantees: { keepsAcknowledgedWrites: false }',
       ],
     },
@@ -965,7 +965,7 @@ export const CASES: Record<string, Case[]> = {
       }),
       says: [
         'each node pod uses 1.5 GiB of its 2 GiB for the heap, but more than 1 GiB leaves too little for the page cache',
-        'fix: reduce the heap to 1024 MiB\n  or:  raise the memory to 3072 MiB',
+        'fix: heap: Size.mebibytes(1024)\n  or:  memory: { limit: Size.mebibytes(3072) } in the resources',
       ],
     },
     {
@@ -973,7 +973,7 @@ export const CASES: Record<string, Case[]> = {
       plan: plan({ components: [member({ resources: { memoryBytes: 1024 * MEBI, heapBytes: 1024 * MEBI } })] }),
       says: [
         'each node pod uses 1 GiB of its 1 GiB for the heap, but more than 768 MiB leaves too little for the rest of the process',
-        'fix: reduce the heap to 768 MiB\n  or:  raise the memory to 1366 MiB',
+        'fix: heap: Size.mebibytes(768)\n  or:  memory: { limit: Size.mebibytes(1366) } in the resources',
       ],
     },
     {
@@ -989,7 +989,10 @@ export const CASES: Record<string, Case[]> = {
           }),
         ],
       }),
-      says: ['64 MiB for in-memory volumes', 'fix: reduce the heap to 1472 MiB\n  or:  raise the memory to 2134 MiB'],
+      says: [
+        '64 MiB for in-memory volumes',
+        'fix: heap: Size.mebibytes(1472)\n  or:  memory: { limit: Size.mebibytes(2134) } in the resources',
+      ],
     },
   ],
   'storage/shared': [

@@ -190,7 +190,7 @@ test.each<[string, object, RegExp]>([
   [
     'a heap over half of the limit',
     { ...memory(Size.gibibytes(4)), heap: Size.gibibytes(3) },
-    /memory\/heap.*reduce the heap to 2048 MiB/is,
+    /memory\/heap.*heap: Size\.mebibytes\(2048\)/s,
   ],
   ['a heap in the options of Java', { jvmOptions: ['-Xmx12g'] }, /jvmOptions '-Xmx12g'.*\n {2}fix: heap/],
   ['a heap as a text', { heap: '4G' }, /heap: .*Size.gibibytes/],

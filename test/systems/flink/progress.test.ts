@@ -77,16 +77,14 @@ describe('transactions', () => {
   test('with a timeout that does not cover a checkpoint and a restart are reported', () => {
     expect(found(Duration.seconds(61))).toContain(
       'time out after 61 s but may be open for 770 s (60 s between checkpoints, 600 s for a checkpoint, 110 s for a restart) [delivery/end-to-end]\n  ' +
-        'fix: set the transaction timeout to 780 s',
+        'fix: timeout: Duration.seconds(780) in Sink.transactional()',
     );
   });
 
   test('with the suggested timeouts are accepted', () => {
     expect(found(Duration.seconds(780))).toBe('');
     const long = { 'execution.checkpointing.timeout': '20 min' };
-    expect(found(Duration.minutes(15), long)).toContain(
-      'fix: set the checkpoint timeout to 729 s (execution.checkpointing.timeout)',
-    );
+    expect(found(Duration.minutes(15), long)).toContain("fix: config: { 'execution.checkpointing.timeout': '729 s' }");
     expect(found(Duration.minutes(15), { 'execution.checkpointing.timeout': '729 s' })).toBe('');
   });
 });

@@ -166,7 +166,7 @@ function suggestTimeouts(timeoutSeconds: number, limitSeconds = Infinity, checkp
   const neededSeconds = checkpoints === undefined ? 1 : maxOpenTransactionSeconds(checkpoints) + 1;
   const wantedSeconds = timeoutSeconds >= neededSeconds ? timeoutSeconds : Math.ceil(neededSeconds / 60) * 60;
   const setTimeout = (seconds: number) =>
-    seconds === timeoutSeconds ? [] : [fix`set the transaction timeout to ${seconds} s`];
+    seconds === timeoutSeconds ? [] : [fix`write timeout: Duration.seconds(${seconds}) in Sink.transactional()`];
   if (wantedSeconds <= limitSeconds) return setTimeout(wantedSeconds);
 
   const withinLimit =
@@ -182,7 +182,7 @@ function suggestTimeouts(timeoutSeconds: number, limitSeconds = Infinity, checkp
 function suggestFasterCheckpoints({ every, takes, setting }: CheckpointTiming, bySeconds: number): Fix[] {
   const fixes: Fix[] = [];
   if (setting !== undefined && takes > bySeconds) {
-    fixes.push(fix`set the checkpoint timeout to ${takes - bySeconds} s (${setting})`);
+    fixes.push(fix`write config: { '${setting}': '${takes - bySeconds} s' }`);
   }
   if (every > bySeconds) fixes.push(suggestCheckpointEvery(every - bySeconds));
   return fixes;

@@ -36,7 +36,7 @@ export const MEMORY_HEAP: RuleDefinition = {
       const neededMemory = Math.ceil(
         (heapBytes + inMemory) / (usesPageCache ? SHARE_WITH_PAGE_CACHE : SHARE_WITHOUT_PAGE_CACHE),
       );
-      const raiseMemory = fix`raise the memory to ${Math.ceil(neededMemory / MIB)} MiB`;
+      const memoryMiB = Math.ceil(neededMemory / MIB);
       const heapMiB = Math.floor((maxBytes - inMemory) / MIB);
       return [
         {
@@ -44,8 +44,11 @@ export const MEMORY_HEAP: RuleDefinition = {
             `each ${component.name} pod uses ${formatMiBOrGiB(heapBytes)} of its ${formatMiBOrGiB(memoryBytes)} for the heap` +
             `${inMemory > 0 ? ` and ${formatMiBOrGiB(inMemory)} for in-memory volumes` : ''}, ` +
             `but more than ${formatMiBOrGiB(maxBytes)} leaves too little for ${usesPageCache ? 'the page cache' : 'the rest of the process'}`,
-          inProps: [...(heapMiB > 0 ? [fix`reduce the heap to ${heapMiB} MiB`] : []), raiseMemory],
-          inPatch: [raiseMemory],
+          inProps: [
+            ...(heapMiB > 0 ? [fix`write heap: Size.mebibytes(${heapMiB})`] : []),
+            fix`write memory: { limit: Size.mebibytes(${memoryMiB}) } in the resources`,
+          ],
+          inPatch: [fix`raise the memory to ${memoryMiB} MiB`],
         },
       ];
     }),

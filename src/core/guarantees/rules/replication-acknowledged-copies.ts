@@ -1,7 +1,7 @@
 import { RuleDefinition } from './rule-definition';
 import { fixesOfHint } from '../fix';
 import { maxCopiesLost } from '../loss';
-import { describeLostDomain, describeGroupPods } from '../words';
+import { describeGroupPods } from '../words';
 
 export const REPLICATION_ACKNOWLEDGED_COPIES: RuleDefinition = {
   id: 'replication/acknowledged-copies',
@@ -32,8 +32,8 @@ export const REPLICATION_ACKNOWLEDGED_COPIES: RuleDefinition = {
           return [
             {
               problem:
-                `a write is acknowledged when it is on ${acknowledgedBy} ${describeGroupPods(plan, group, acknowledgedBy === 1 ? 'pod' : 'pods')}, ` +
-                `so the loss of ${lost === 0 ? 'a pod' : describeLostDomain(plan.guarantees.survives)} can destroy it`,
+                `a lost ${lost === 0 ? 'pod' : plan.guarantees.survives} can destroy acknowledged writes, ` +
+                `because only ${acknowledgedBy} ${describeGroupPods(plan, group, acknowledgedBy === 1 ? 'pod has' : 'pods have')} them`,
               inProps: fixesOfHint(group.moreBy),
             },
           ];

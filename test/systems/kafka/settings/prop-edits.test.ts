@@ -46,7 +46,7 @@ test.each<[Props, string, Props]>([
 
 test('an error names the kind of pods', () => {
   expect(errorsOf({ replicas: 2 }).join()).toContain(
-    'a write is acknowledged when it is on 1 broker pod, so the loss of a node can destroy it',
+    'a lost node can destroy acknowledged writes, because only 1 broker pod has them',
   );
 });
 

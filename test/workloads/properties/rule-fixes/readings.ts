@@ -148,11 +148,11 @@ const PROPS: Reading[] = [
     },
   ],
   [
-    /^reduce the heap to (\d+) MiB$/,
+    /^heap: Size\.mebibytes\((\d+)\)$/,
     ([size], situation) => ({ [systemProp(situation, 'heap')]: `=Size.mebibytes(${size})` }),
   ],
   [
-    /^raise the memory to (\d+) MiB$/,
+    /^(?:raise the memory to |memory: \{ limit: Size\.mebibytes\()(\d+)(?: MiB|\) \} in the resources)$/,
     ([size], situation) => {
       if (situation.isOfPatch) return { 'patch.value.limits.memory': `${size}Mi` };
       return { [systemProp(situation, 'resources.memory.limit')]: `=Size.mebibytes(${size})` };
@@ -197,12 +197,12 @@ const PROCESSORS: Reading[] = [
   ],
   [/^list all sinks in writes, as Sink\.idempotent\(\.\.\.\) if/, () => ({ 'work.writes': IDEMPOTENT_LEDGER })],
   [/^wrap it in (Sink\.\w+)\(\) if [\w ]+$/, ([wrapper], situation) => wrapSink(situation, wrapper)],
-  [/^set the transaction timeout to (\d+) s$/, ([timeout]) => ({ 'work.writes.0.timeout': seconds(timeout) })],
-  [/^raise the limit of the sink to (\d+) s$/, ([limit]) => ({ 'work.writes.0.longestTimeout': seconds(limit) })],
   [
-    /^set the checkpoint timeout to (\d+ s) \((\S+)\)$/,
-    ([timeout, key]) => ({ [`work.application.config['${key}']`]: timeout }),
+    /^timeout: Duration\.seconds\((\d+)\) in Sink\.transactional\(\)$/,
+    ([timeout]) => ({ 'work.writes.0.timeout': seconds(timeout) }),
   ],
+  [/^raise the limit of the sink to (\d+) s$/, ([limit]) => ({ 'work.writes.0.longestTimeout': seconds(limit) })],
+  [/^config: \{ '(\S+)': '(\d+ s)' \}$/, ([key, timeout]) => ({ [`work.application.config['${key}']`]: timeout })],
 ];
 
 const SHARED_VOLUMES: Reading[] = [
