@@ -11,10 +11,10 @@ import { chartApiObjects } from './objects';
 import { ResourceHealth } from './resource-health';
 import { Stage, STAGES } from './stage';
 import { refuse, warn } from '../core/guarantees/message';
+import { addValidation } from '../core/guarantees/validation';
 import { PlainObject } from '../core/manifests/write/plain-object';
 import { addUniqueNameValidation } from '../render/unique-names';
 import { markDeployedSeparately } from '../workloads/grantees/granted-hook';
-import { addValidation } from '../core/guarantees/validation';
 
 /**
  * Properties of a `GitOpsLayout`. At least one chart is required.

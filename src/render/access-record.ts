@@ -1,6 +1,7 @@
 import { Construct } from 'constructs';
 import { cloudAnnotation } from './builtin/annotations/declared-cloud';
 import { workloadLabels } from './builtin/names';
+import { addValidation } from '../core/guarantees/validation';
 import {
   ACCESS_RECORD_FORMAT,
   ACCESS_RECORD_LABEL,
@@ -17,7 +18,6 @@ import { PlainObject } from '../core/manifests/write/plain-object';
 import { ObjectStoreRequest, WorkloadPlan } from '../core/plan';
 import { withResolvedTokens } from '../core/props/resolve-tokens';
 import { storeUrl } from '../core/store/variables';
-import { addValidation } from '../core/guarantees/validation';
 
 /** The size of a part as JSON. A client-side `kubectl apply` copies it into an annotation of at most 256 KiB. */
 const MAX_PART_BYTES = 192 * 1024;

@@ -15,6 +15,7 @@ import { unmountedVolumeWarnings } from './volume-references';
 import { WrittenObjects } from './written-objects';
 import { Declaration, fixedDeclaration, remainingConflicts } from '../core/guarantees/declaration';
 import { Problem, warn } from '../core/guarantees/message';
+import { addValidation } from '../core/guarantees/validation';
 import { ObjectEdit, verifyPlan } from '../core/guarantees/verify';
 import { WarningId } from '../core/guarantees/warning-ids';
 import { cachedWhileReading, withReadCache } from '../core/manifests/write/read-cache';
@@ -32,7 +33,6 @@ import {
 } from '../core/plan';
 import { withoutUndefined } from '../core/plan/absent';
 import { withResolvedTokens } from '../core/props/resolve-tokens';
-import { addValidation } from '../core/guarantees/validation';
 
 const workloadsByConstruct = new WeakMap<IConstruct, PlannedWorkload>();
 

@@ -3,11 +3,11 @@ import { IConstruct } from 'constructs';
 import { findFileCollisions } from './file-names';
 import { secretRegister } from './secret-register';
 import { InvalidValue, formatMessage } from '../core/guarantees/message';
+import { addValidation } from '../core/guarantees/validation';
 import type * as k8s from '../core/manifests/k8s';
 import type { PlannedObject } from '../core/manifests/write/planned-object';
 import { enableSafeYamlQuoting } from '../core/manifests/write/yaml-quoting';
 import { Platform } from '../core/platform/platform';
-import { addValidation } from '../core/guarantees/validation';
 
 /** The declaration from which the names of a workload's objects follow, for messages. */
 export interface Naming {
@@ -105,9 +105,11 @@ function findCollisionErrors(root: IConstruct): ErrorsByConstruct {
     if (first) {
       const collision = { first, second: node, name };
       const owner = findOwningWorkload(node);
-      if (owner)
+      if (owner) {
         addError(owner, formatMessage({ path: owner.node.path, ...describeWorkloadCollision(owner, collision) }));
-      else addError(root, formatMessage({ path: node.node.path, ...duplicateNameComplaint(collision) }));
+      } else {
+        addError(root, formatMessage({ path: node.node.path, ...duplicateNameComplaint(collision) }));
+      }
     } else {
       seen.set(key, node);
     }

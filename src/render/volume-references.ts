@@ -1,9 +1,9 @@
 import { IConstruct } from 'constructs';
 import { formatMessage, warn } from '../core/guarantees/message';
+import { addValidation } from '../core/guarantees/validation';
 import type * as k8s from '../core/manifests/k8s';
 import { asItems } from '../core/manifests/value';
 import { PodOptions } from '../core/plan';
-import { addValidation } from '../core/guarantees/validation';
 
 /* Compares the mounts of pods with their volumes. This happens at synthesis, because grants and patches add both. */
 

@@ -2,9 +2,9 @@ import { Construct } from 'constructs';
 import { Certificates } from './certificates';
 import { CA_VALIDITY_MINUTES, formatMinutes } from './lifetime';
 import { formatMessage, refuse } from '../guarantees/message';
+import { addValidation } from '../guarantees/validation';
 import { PlainObject } from '../manifests/write/plain-object';
 import { CertificatePlan } from '../plan';
-import { addValidation } from '../guarantees/validation';
 
 /**
  * An obsolete purpose (RFC 4945), with which TLS rejects a certificate. A certificate that names no purpose would be

@@ -65,7 +65,7 @@ export function findDeclaringCall(app: IConstruct | undefined, message: string):
     .find(Boolean);
 }
 
-/** Returns a message in the program's language, with the line of a call after its path: `orders/events (main.ts:9): `. */
+/** Returns a message in the program's language, with the line of a call after its path: `shop/db (main.ts:9): `. */
 export function presentMessage(message: string, call?: CallStack): string {
   const [frame] = userFrames(call);
   return inProgramLanguage(message).replace(': ', (colon) => (frame ? ` (${frame.place})${colon}` : colon));

@@ -1,8 +1,8 @@
 import { ApiObject } from 'cdk8s';
 import { IConstruct } from 'constructs';
 import { warn } from '../guarantees/message';
-import { hasToken } from '../props/tokens';
 import { addValidation } from '../guarantees/validation';
+import { hasToken } from '../props/tokens';
 
 /**
  * Warns at synthesis of replacements that no object contains. A new version of the library changes default images,

@@ -9,6 +9,7 @@ import { resolveOperatorVersion, checkKubernetes, OperatorInstance, flagUntested
 import { InstalledOperatorProps } from './operator-props';
 import { checkNamespaceName, findCommonNamespace } from './watches';
 import { formatMessage, refuse, warn } from '../../core/guarantees/message';
+import { addValidation } from '../../core/guarantees/validation';
 import { KubeObject } from '../../core/manifests/kube-object';
 import { PlannedObject } from '../../core/manifests/write/planned-object';
 import { PodOptions, SitePlan } from '../../core/plan';
@@ -28,7 +29,6 @@ import { CatalogueEntry, findReleaseSource } from '../vendor/entry';
 import { ReleasePart, RELEASE_PARTS } from '../vendor/parts';
 import { readRelease } from '../vendor/release';
 import { pruneProtectedCrds, renderVendoredRelease } from '../vendor/render';
-import { addValidation } from '../../core/guarantees/validation';
 
 /** The settings that an operator's folder derives from the props. */
 export interface InstallSettings extends Pick<OperatorInstance, 'watched' | 'excluded'> {

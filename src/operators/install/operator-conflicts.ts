@@ -1,7 +1,7 @@
 import { Construct, IConstruct } from 'constructs';
 import { formatMessage } from '../../core/guarantees/message';
-import { IInstalledOperator } from '../../render/operator/installed-operator';
 import { addValidation } from '../../core/guarantees/validation';
+import { IInstalledOperator } from '../../render/operator/installed-operator';
 
 /** An operator that the app installs, or that runs one of its workloads. */
 interface OperatorUse {

@@ -70,7 +70,7 @@ export function checkWatches(
   });
 }
 
-/** @throws if this version of the operator needs a newer Kubernetes than `1.<minor>`, which is undefined if it is unknown */
+/** @throws if this version of the operator needs a newer Kubernetes than `1.<minor>`, unless that is unknown */
 export function checkKubernetes(
   path: string,
   minor: number | undefined,

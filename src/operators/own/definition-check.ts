@@ -7,8 +7,8 @@ import { findPathTarget, PathTarget } from './schema-path';
 import { formatSchemaValue } from './validate-value';
 import { walkSchema } from './walk';
 import { formatMessage } from '../../core/guarantees/message';
-import { isObjectName } from '../../core/props/object-name';
 import { describeVersionGap, hasKubernetes } from '../../core/platform/kubernetes-version';
+import { isObjectName } from '../../core/props/object-name';
 
 /*
  * Checks for definitions that the API server would refuse, or accept but never establish.

@@ -7,10 +7,10 @@ import { typescriptModule } from './typescript';
 import { validateValue, ValueError } from './validate-value';
 import { formatMessage, refuse, refuseAll } from '../../core/guarantees/message';
 import { nearestWord } from '../../core/guarantees/nearest';
+import { addValidation } from '../../core/guarantees/validation';
 import { PlannedObject } from '../../core/manifests/write/planned-object';
 import { chartNamespace, resolveConstructName } from '../../core/props/construct';
 import { isObjectName } from '../../core/props/object-name';
-import { addValidation } from '../../core/guarantees/validation';
 
 /**
  * Options of a custom resource.

@@ -14,6 +14,7 @@ import { WorkloadCertificates } from '../../core/certificates/workload-certifica
 import { fixedDeclaration } from '../../core/guarantees/declaration';
 import { refuse, refuseAll, warn } from '../../core/guarantees/message';
 import { nearestWord } from '../../core/guarantees/nearest';
+import { addValidation } from '../../core/guarantees/validation';
 import { verifyPlan } from '../../core/guarantees/verify';
 import { UsageError } from '../../core/manifests/read/usage-error';
 import { PlannedObject } from '../../core/manifests/write/planned-object';
@@ -28,7 +29,6 @@ import { workloadLabels } from '../../render/builtin/names';
 import { withPodOptions } from '../../render/pod-options';
 import { validateObjectSizes } from '../../render/size-limits';
 import { addUniqueNameValidation } from '../../render/unique-names';
-import { addValidation } from '../../core/guarantees/validation';
 
 /** k8s.io/api, apiextensions/v1, KubeAPIApprovedAnnotation. */
 const API_APPROVED_ANNOTATION = 'api-approved.kubernetes.io';

@@ -2,9 +2,9 @@ import { Construct, IConstruct } from 'constructs';
 import { sortedJson } from './content-hash';
 import { Manifest } from './manifest';
 import { refuse } from '../../core/guarantees/message';
+import { addValidation } from '../../core/guarantees/validation';
 import { memoize } from '../../core/manifests/lookups';
 import { PlannedObject } from '../../core/manifests/write/planned-object';
-import { addValidation } from '../../core/guarantees/validation';
 
 /** The kinds of objects that outlive a run and are shared by all runs of the same job. */
 const CROSS_RUN_KINDS = ['ServiceAccount', 'PersistentVolumeClaim'];

@@ -28,6 +28,7 @@ import { resolveKafkactlImage } from './setup/kafkactl';
 import { resolveDrainingBrokers } from './setup/rebalance';
 import { loginsTask, TaskContext, topicsTask, usersTask } from './setup/tasks';
 import { refuse, warn } from '../../core/guarantees/message';
+import { addValidation } from '../../core/guarantees/validation';
 import { ConflictPlan, Credentials, GuaranteeFacts } from '../../core/plan';
 import { dnsName } from '../../core/platform/network';
 import { suggestValidSpelling } from '../../core/props/hint-code';
@@ -44,7 +45,6 @@ import { ClusterProps, DevelopmentClusterProps } from '../../workloads/cluster/c
 import { DataCluster } from '../../workloads/cluster/data-cluster';
 import { developmentResources, MemberSize, withDevelopmentDefaults } from '../../workloads/cluster/development';
 import { asClusterEngine } from '../../workloads/cluster/library-engine';
-import { addValidation } from '../../core/guarantees/validation';
 
 /** The smallest memory that server/memory.ts accepts. */
 const DEVELOPMENT_SIZE: MemberSize = { cpuMillis: 50, memoryMebibytes: 768 };
@@ -116,7 +116,6 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
   private readonly taskContext: TaskContext;
   private readonly users: ClusterUsers<KafkaUser>;
   private readonly revokedPrincipals: string[] = [];
-  private warnedOfUnreachable = false;
   private hasLoginsTask = false;
   private readonly guarantees: GuaranteeFacts;
   private readonly kafkaVersion: string;
@@ -430,10 +429,9 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
       (user) =>
         this.resolvedExternalAccess && user.authentication.password !== this.resolvedExternalAccess._requiresPassword,
     );
-    if (users.length === 0 || this.warnedOfUnreachable || this.users.clients.isPortOpenFor(users[0])) return;
+    if (users.length === 0 || this.users.clients.isPortOpenFor(users[0])) return;
     const credentials = users[0].authentication.password ? Credentials.PASSWORD : Credentials.CERTIFICATE;
     if (this.resolvedListeners.map(listenerCredentials).includes(credentials)) return;
-    this.warnedOfUnreachable = true;
     const {
       userName,
       authentication: { password },

@@ -29,6 +29,7 @@ import { ValkeyOptions } from './valkey-options';
 import { ValkeyUser, ValkeyUserOptions } from './valkey-user';
 import { Guarantees } from '../../core/guarantees/guarantees';
 import { refuse } from '../../core/guarantees/message';
+import { addValidation } from '../../core/guarantees/validation';
 import { Failure } from '../../core/plan';
 import { dnsName } from '../../core/platform/network';
 import { nearestWholeNumber } from '../../core/props/hint-code';
@@ -48,7 +49,6 @@ import { DataStorage } from '../../workloads/cluster/data-storage';
 import { MemberSize, withDevelopmentDefaults } from '../../workloads/cluster/development';
 import { asClusterEngine } from '../../workloads/cluster/library-engine';
 import { memberAddresses } from '../../workloads/cluster/members/addresses';
-import { addValidation } from '../../core/guarantees/validation';
 
 const DEVELOPMENT_SIZE: MemberSize = { cpuMillis: 50, memoryMebibytes: 128 };
 

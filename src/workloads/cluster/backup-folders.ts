@@ -1,10 +1,10 @@
 import { IConstruct } from 'constructs';
 import { formatMessage, refuse, warn } from '../../core/guarantees/message';
+import { addValidation } from '../../core/guarantees/validation';
 import { memoize } from '../../core/manifests/lookups';
 import { ObjectStoreRequest, WorkloadPlan } from '../../core/plan';
 import { Platform } from '../../core/platform/platform';
 import { Renderer } from '../../render/renderer';
-import { addValidation } from '../../core/guarantees/validation';
 
 /** A folder of a store. */
 interface Location {

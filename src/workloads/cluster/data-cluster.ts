@@ -29,6 +29,7 @@ import { Guarantees, resolveGuarantees } from '../../core/guarantees/guarantees'
 import { refuse } from '../../core/guarantees/message';
 import { declareRisks } from '../../core/guarantees/named-violations';
 import { Rule } from '../../core/guarantees/rule';
+import { addValidation } from '../../core/guarantees/validation';
 import { replaceImage } from '../../core/manifests/image-fields';
 import { oncePerSynthesis } from '../../core/manifests/write/single-validation';
 import {
@@ -60,7 +61,6 @@ import { selectorLabels, serviceHosts, workloadLabels } from '../../render/built
 import { passwordsTask } from '../../render/builtin/tasks/passwords';
 import { PlannedWorkload } from '../../render/planned-workload';
 import { Renderer } from '../../render/renderer';
-import { addValidation } from '../../core/guarantees/validation';
 
 /**
  * The core construct for a data system, such as Kafka, on built-in Kubernetes objects or with an operator. You declare
@@ -325,13 +325,16 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
     for (const name of base.passwords) this._addPassword(passwordSecretName(this.clusterName, name));
     const resolveSetupTask = setupTaskResolver(engine, request, base);
     const setupTask = () => resolveSetupTask(this.ownEngineClients?.all ?? []);
-    if (base.setupTask) this._addTask(base.setupTask.name, () => setupTask()!);
+    if (base.setupTask) {
+      this._addTask(base.setupTask.name, () => setupTask()!);
+    }
     // An engine without that task may depend on its clients too.
-    else
+    else {
       addValidation(
         this,
         oncePerSynthesis(() => void setupTask()),
       );
+    }
   }
 
   private clientsOfOwnEngine(method: string): OwnEngineClients {

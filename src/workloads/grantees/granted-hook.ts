@@ -1,10 +1,10 @@
 import { ApiObject, Chart } from 'cdk8s';
 import { warn } from '../../core/guarantees/message';
+import { addValidation } from '../../core/guarantees/validation';
 import type * as k8s from '../../core/manifests/k8s';
 import { podTemplatesIn } from '../../core/manifests/pod-specs';
 import { asItems, asMap } from '../../core/manifests/value';
 import { MANAGED_BY_LABEL, MANAGED_BY_VALUE } from '../../render/builtin/names';
-import { addValidation } from '../../core/guarantees/validation';
 
 /*
  * Argo CD runs Helm's hooks `pre-install` and `pre-upgrade` before it applies any other object of their Application,

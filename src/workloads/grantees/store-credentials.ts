@@ -4,11 +4,11 @@ import { Problem } from '../../core/guarantees/message';
 import { refuseUnlessAccepted } from '../../core/guarantees/named-violations';
 import { Risk } from '../../core/guarantees/risk';
 import { Rule } from '../../core/guarantees/rule';
+import { addValidation } from '../../core/guarantees/validation';
 import { groupByKeys, memoize } from '../../core/manifests/lookups';
 import { oncePerSynthesis } from '../../core/manifests/write/single-validation';
 import { ObjectStoreKind, ObjectStoreRequest } from '../../core/plan';
 import { storeUrl } from '../../core/store/variables';
-import { addValidation } from '../../core/guarantees/validation';
 
 /* A store can't tell apart the clients that have the same keys or identity, so each has the permissions of all. */
 

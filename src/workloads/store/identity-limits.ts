@@ -2,6 +2,7 @@ import { ApiObject } from 'cdk8s';
 import { IConstruct } from 'constructs';
 import { readServiceAccountNames } from './store-identity';
 import { Risk } from '../../core/guarantees/risk';
+import { addValidation } from '../../core/guarantees/validation';
 import type * as k8s from '../../core/manifests/k8s';
 import { groupByKeys, memoize } from '../../core/manifests/lookups';
 import { asItems } from '../../core/manifests/value';
@@ -11,7 +12,6 @@ import { Grantee } from '../grantees/grantee';
 import { belongsToLibrary, CallSite, isHelmTest } from '../grantees/grantees';
 import { changePodTemplates, KINDS_WITHOUT_PODS, objectNamespace } from '../grantees/pod-templates';
 import { refuseUnlessGrantAccepts } from '../grantees/store-risks';
-import { addValidation } from '../../core/guarantees/validation';
 
 /* A cloud gives the identity of a ServiceAccount to all containers of all pods that use it. */
 

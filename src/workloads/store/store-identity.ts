@@ -1,6 +1,7 @@
 import { ApiObject } from 'cdk8s';
 import { IConstruct } from 'constructs';
 import { formatMessage, refuse, warn } from '../../core/guarantees/message';
+import { addValidation } from '../../core/guarantees/validation';
 import type * as k8s from '../../core/manifests/k8s';
 import { groupByKeys, memoize } from '../../core/manifests/lookups';
 import { podTemplatesIn } from '../../core/manifests/pod-specs';
@@ -11,7 +12,6 @@ import { isObjectName } from '../../core/props/object-name';
 import { Grantee, GranteeContainer } from '../grantees/grantee';
 import { CallSite } from '../grantees/grantees';
 import { changePodTemplates } from '../grantees/pod-templates';
-import { addValidation } from '../../core/guarantees/validation';
 
 /*
  * Clouds bind an identity to a ServiceAccount. The pods of a granted workload keep their ServiceAccount. If that is

@@ -6,10 +6,10 @@ import { TrainingRequest } from './framework';
 import { OutputPath, outputsOfCommand, outputsOfVariables } from './output-arguments';
 import { TrainingJobProps } from './training-props';
 import { warn } from '../../core/guarantees/message';
+import { addValidation } from '../../core/guarantees/validation';
 import type * as k8s from '../../core/manifests/k8s';
 import { podTemplatesIn } from '../../core/manifests/pod-specs';
 import { isWithin, pathsOverlap } from '../../core/props/mount-path';
-import { addValidation } from '../../core/guarantees/validation';
 
 /** The container runtime provides these folders, with files such as `/dev/stdout`. */
 const RUNTIME_FOLDERS = ['/dev', '/proc'];

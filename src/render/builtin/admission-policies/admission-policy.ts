@@ -1,8 +1,8 @@
 import { refuse } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
 import { ComponentPlan, WorkloadPlan } from '../../../core/plan';
-import { DRAINING_ANNOTATION } from '../annotations/member-state';
 import { describeVersionGap, hasKubernetes } from '../../../core/platform/kubernetes-version';
+import { DRAINING_ANNOTATION } from '../annotations/member-state';
 
 /*
  * Common parts of all ValidatingAdmissionPolicies.

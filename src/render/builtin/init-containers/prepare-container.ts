@@ -1,7 +1,7 @@
 import { refuse } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
 import { ComponentPlan, ResourcePlan, SitePlan, VolumePlan, WorkloadPlan } from '../../../core/plan';
-import { MINOR_WITH_ZONE_ON_POD } from '../../../core/platform/kubernetes-version';
+import { MINOR_WITH_ZONE_ON_POD, hasKubernetes } from '../../../core/platform/kubernetes-version';
 import { BOOTSTRAP_MARKER_VARIABLE, bootstrapMarkerName, partName } from '../names';
 import { envVars } from '../pods/environment';
 import { containerSecurity } from '../pods/pod-security';
@@ -9,7 +9,6 @@ import { byteQuantity, cpuQuantity } from '../quantity';
 import { apiAccessMount, apiCaMount, apiVariables } from '../rbac/api-access';
 import { plainScriptText } from '../script-text';
 import { durableVolumes, temporaryMount, volumeMount } from '../volumes/volumes';
-import { hasKubernetes } from '../../../core/platform/kubernetes-version';
 
 /** The label that Kubernetes copies from the node to the pod. Other labels must be read from the node. */
 const ZONE_LABEL = 'topology.kubernetes.io/zone';

@@ -5,7 +5,11 @@ import { FailureFields, sweepFields } from './sweep';
 import { refuse } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
 import { ComponentPlan, SuccessPolicy, JobPlan, UpdateStrategy, WorkloadPlan } from '../../../core/plan';
-import { MINOR_WITH_SUCCESS_POLICY } from '../../../core/platform/kubernetes-version';
+import {
+  MINOR_WITH_SUCCESS_POLICY,
+  describeVersionGap,
+  hasKubernetes,
+} from '../../../core/platform/kubernetes-version';
 import { queueLabels } from '../../queue-labels';
 import { riskAnnotations } from '../annotations/accepted-risks';
 import { changeHintAnnotation, waitsForAnnotation } from '../annotations/change-hints';
@@ -13,7 +17,6 @@ import { objectMetadata } from '../manifest';
 import { podOwnerName, partName } from '../names';
 import { podTemplate } from '../pods/pod';
 import { durableVolumes } from '../volumes/volumes';
-import { describeVersionGap, hasKubernetes } from '../../../core/platform/kubernetes-version';
 
 /** The default of Kubernetes for `backoffLimit`. */
 const DEFAULT_BACKOFF_LIMIT = 6;

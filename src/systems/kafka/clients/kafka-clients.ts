@@ -11,6 +11,7 @@ import { kafkaVariables } from '../kafka-variables';
 import { checkTransactionalIds } from './transactional-ids';
 import { FlowClient } from '../../../core/flow/flow-client';
 import { refuse } from '../../../core/guarantees/message';
+import { addValidation } from '../../../core/guarantees/validation';
 import { memoize } from '../../../core/manifests/lookups';
 import { DestinationPlan, GuaranteeFacts } from '../../../core/plan';
 import { IClusterOperator } from '../../../render/operator/cluster-operator';
@@ -20,7 +21,6 @@ import { Connection } from '../../../workloads/cluster/clients/grant-values';
 import { ClusterName, crossNamespaceName } from '../../../workloads/cluster/clients/secret-copies';
 import { declaredContents } from '../../../workloads/cluster/declared-contents';
 import { isSameServer } from '../../../workloads/cluster/existing/same-server';
-import { addValidation } from '../../../core/guarantees/validation';
 
 /**
  * The facts about a cluster that its clients need. For an existing cluster they come from the props, and are not
@@ -136,8 +136,9 @@ export class KafkaClients {
         change: 'add variables: KafkaVariables.LIBRDKAFKA or KafkaVariables.SPRING_BOOT, or remove variablePrefix',
       });
     }
-    if ((options.secret ?? options.environment ?? options.variables) === undefined)
+    if ((options.secret ?? options.environment ?? options.variables) === undefined) {
       return this.users.grant(workload, options);
+    }
     return this.users.grant(workload, {
       ...options,
       connection: (user, caFile) => {

@@ -24,6 +24,7 @@ import { replicasEdits } from '../../../core/guarantees/edits';
 import { refuse } from '../../../core/guarantees/message';
 import { declareRisks, findAcceptedNames } from '../../../core/guarantees/named-violations';
 import { Rule } from '../../../core/guarantees/rule';
+import { addValidation } from '../../../core/guarantees/validation';
 import { oncePerSynthesis } from '../../../core/manifests/write/single-validation';
 import { ContentPlan, Delivery, SecretMountPlan, WorkloadPlan } from '../../../core/plan';
 import { resolveSite } from '../../../core/platform/construct-site';
@@ -47,7 +48,6 @@ import { IKafkaCluster } from '../kafka-interface';
 import { KafkaUser } from '../kafka-user';
 import { connectPodLabels, strimziConnectRenderer } from '../strimzi/connect/renderer';
 import { STRIMZI } from '../strimzi/release';
-import { addValidation } from '../../../core/guarantees/validation';
 
 const CONNECTOR_NAME = /^[a-z0-9]([-a-z0-9]{0,38}[a-z0-9])?$/;
 

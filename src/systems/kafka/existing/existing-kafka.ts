@@ -5,6 +5,7 @@ import { ExistingKafkaProps } from './existing-options';
 import { KafkaLoginMethod } from './kafka-login-method';
 import { syncTask } from './sync-task';
 import { refuse, formatMessage } from '../../../core/guarantees/message';
+import { addValidation } from '../../../core/guarantees/validation';
 import { Credentials } from '../../../core/plan';
 import { imageName, IMAGES } from '../../../core/props/known-images';
 import { propertiesFile } from '../../../core/props/properties-file';
@@ -31,7 +32,6 @@ import { checkTopic, KafkaGrantOptions, KafkaTopic, KafkaTopicOptions } from '..
 import { KafkaUser, KafkaUserOptions } from '../kafka-user';
 import { KafkaVersion } from '../kafka-version';
 import { checkBrokerSetting } from '../settings/known-settings';
-import { addValidation } from '../../../core/guarantees/validation';
 
 /**
  * A cluster that the program does not declare. No provider lets clients create users, so each user stands for a login

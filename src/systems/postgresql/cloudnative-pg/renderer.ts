@@ -14,6 +14,7 @@ import { podConnections, clusterNetworkPolicy } from './render/network-policy';
 import { checkPlan } from './render/plan-check';
 import { checkPoolSizes } from './render/pool-sizes';
 import { poolerObjects } from './render/pooler';
+import { addValidation } from '../../../core/guarantees/validation';
 import { oncePerSynthesis } from '../../../core/manifests/write/single-validation';
 import { majorOf } from '../../../core/props/version';
 import { CustomWorkload, OperatorBehavior } from '../../../operators/custom-resources/custom-workload';
@@ -21,7 +22,6 @@ import { retainsData, withPruneProtection } from '../../../operators/custom-reso
 import { registerManagingOperator } from '../../../operators/install/operator-conflicts';
 import { IInstalledOperator } from '../../../render/operator/installed-operator';
 import { Renderer } from '../../../render/renderer';
-import { addValidation } from '../../../core/guarantees/validation';
 
 /** Returns the renderer for clusters on a version of CloudNativePG. `path`: the cluster's path, for messages. */
 export function cloudNativePgRenderer(path: string, operator: IInstalledOperator, lacksPlugin: boolean): Renderer {

@@ -1,10 +1,10 @@
 import { Construct } from 'constructs';
 import type { PostgresSite } from './postgres-sites';
 import { refuse, formatMessage } from '../../../core/guarantees/message';
+import { addValidation } from '../../../core/guarantees/validation';
 import { WorkloadPlan } from '../../../core/plan';
 import { majorOf } from '../../../core/props/version';
 import { parseImageVariant } from '../server/images';
-import { addValidation } from '../../../core/guarantees/validation';
 
 /** The `PostgresCluster` of a site. */
 interface SiteCluster {

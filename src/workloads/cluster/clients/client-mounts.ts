@@ -3,12 +3,12 @@ import { addPublicRootsContainer } from './ca-bundle';
 import { ClientSecrets } from './credentials';
 import { PasswordGrantOptions } from './grant-options';
 import { refuse, formatMessage } from '../../../core/guarantees/message';
+import { addValidation } from '../../../core/guarantees/validation';
 import { memoize } from '../../../core/manifests/lookups';
 import { BorrowedFilePlan, SecretMountPlan } from '../../../core/plan';
 import { CA_KEY, publicRootsFile } from '../../../render/builtin/init-containers/ca-bundle';
 import { chooseContainers } from '../../grantees/containers';
 import { GrantedFolder, Grantee, GranteeContainer } from '../../grantees/grantee';
-import { addValidation } from '../../../core/guarantees/validation';
 
 /** The objects with the files of one user. */
 export interface ClientFiles extends ClientSecrets {

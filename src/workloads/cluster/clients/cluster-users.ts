@@ -16,6 +16,7 @@ import {
 } from './shared-logins';
 import { FlowClient } from '../../../core/flow/flow-client';
 import { InvalidValue, refuse } from '../../../core/guarantees/message';
+import { addValidation } from '../../../core/guarantees/validation';
 import { oncePerSynthesis } from '../../../core/manifests/write/single-validation';
 import { CertificatePlan, PrincipalPlan, SitePlan, TaskPlan } from '../../../core/plan';
 import { Access } from '../../../render/access';
@@ -24,7 +25,6 @@ import { Grantee } from '../../grantees/grantee';
 import { resolveGrantees } from '../../grantees/grantees';
 import { UserRight, userRights } from '../cluster-rights';
 import { declaredContents } from '../declared-contents';
-import { addValidation } from '../../../core/guarantees/validation';
 
 interface CredentialIssuer {
   addCertificate(plan: CertificatePlan): void;

@@ -7,6 +7,7 @@ import type { GrantRecorder } from './grant-recorder';
 import { checkKeptUserName, checkKeptVariables, ContainerVariables } from './kept-variables';
 import { TlsRequirement } from './tls-requirement';
 import { Problem, warn } from '../../../core/guarantees/message';
+import { addValidation } from '../../../core/guarantees/validation';
 import type * as k8s from '../../../core/manifests/k8s';
 import { groupByKeys, memoize } from '../../../core/manifests/lookups';
 import { selectsLabels } from '../../../core/manifests/node-selection';
@@ -17,7 +18,6 @@ import { GrantedValue, Grantee, GranteeContainer } from '../../grantees/grantee'
 import { belongsToLibrary, isHelmTest } from '../../grantees/grantees';
 import { toKubeLabelSelector } from '../../grantees/label-selector';
 import { KINDS_WITHOUT_PODS, objectNamespace } from '../../grantees/pod-templates';
-import { addValidation } from '../../../core/guarantees/validation';
 
 /*
  * A chart gives the same values to all its containers, but a grant reaches only the chosen ones. The others would fail

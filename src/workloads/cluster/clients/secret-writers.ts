@@ -2,10 +2,10 @@ import { ApiObject } from 'cdk8s';
 import { IConstruct } from 'constructs';
 import { ClusterName } from './secret-copies';
 import { refuse, formatMessage } from '../../../core/guarantees/message';
+import { addValidation } from '../../../core/guarantees/validation';
 import { requireChartNamespace } from '../../../core/props/construct';
 import { secretRegister } from '../../../render/secret-register';
 import { CallSite } from '../../grantees/grantees';
-import { addValidation } from '../../../core/guarantees/validation';
 
 /*
  * The External Secrets Operator removes all other keys from a Secret that it writes. So a Secret that is a copy can't
