@@ -19,7 +19,7 @@ import { Difference } from '../diff/difference';
 import { objectsOfKind } from '../diff/lookup';
 import { ManifestDiff } from '../diff/manifest-diff';
 import { groupByKeys, memoize } from '../diff/memoize';
-import { referencedNames } from '../risk/touched-data';
+import { referencedObjectNames } from '../risk/touched-data';
 import { findKnownKind } from '../systems/known-kinds';
 
 /** Returns the domain of an API group, which the kinds of one operator share. */
@@ -31,7 +31,7 @@ const holdersByReference = memoize((diff) =>
   groupByKeys(holdersOf(diff).all, ({ object, place, fields, isOpaque }) =>
     [
       ...readReferences(fields).flatMap(({ kind, name, isPullSecret }) => (isPullSecret ? [] : `${kind} ${name}`)),
-      ...(isOpaque ? referencedNames(fields).map((name) => `${domainOf(object)} ${name}`) : []),
+      ...(isOpaque ? referencedObjectNames(fields).map((name) => `${domainOf(object)} ${name}`) : []),
     ].flatMap((key) => namespacedIndexKeys(place, key)),
   ),
 );
@@ -55,7 +55,7 @@ export function holdersNaming(object: KubeObject, diff: ManifestDiff): Holder[] 
 /** Returns the holders that a resource of their operator names, as a backup, a user or a topic does. */
 export function holdersNamedBy(object: KubeObject, diff: ManifestDiff): Holder[] {
   if (isStandardKind(groupKindOf(object))) return [];
-  const names = [...referencedNames(object.spec), ...Object.values(at(object, 'metadata', 'labels') ?? {})];
+  const names = [...referencedObjectNames(object.spec), ...Object.values(at(object, 'metadata', 'labels') ?? {})];
   return [...new Set(names.flatMap((name) => holdersOf(diff).named(name, object)))].filter(
     (holder) => holder.object.kind !== object.kind && domainOf(holder.object) === domainOf(object),
   );

@@ -14,7 +14,7 @@ import { findCounterpart, objectsOfKind } from '../diff/lookup';
 import { ManifestDiff } from '../diff/manifest-diff';
 import { groupByKeys, memoize } from '../diff/memoize';
 import { isHarmless } from '../harmless';
-import { referencedNames } from '../risk/touched-data';
+import { referencedObjectNames } from '../risk/touched-data';
 import { inventoryOf, serversOf } from '../servers/servers';
 import { BUDGET_KIND, budgetsSelecting } from '../workloads/budget';
 import { findPodTemplate } from '../workloads/workload';
@@ -102,7 +102,7 @@ const service: TieFinder = (object, { kind, before, after }, diff) => {
 
 const route: TieFinder = (object, { before }, diff) => {
   if (before || !/^Ingress|Route$/.test(object.kind)) return undefined;
-  const services = referencedNames(object.spec).flatMap(
+  const services = referencedObjectNames(object.spec).flatMap(
     (name) => inventoryOf(diff.next).findByName('Service', name, object) ?? [],
   );
   return {

@@ -171,7 +171,7 @@ function signOfCustomResource(object: KubeObject, objects: Objects): DataSign {
   const releases = lookUpInNamespaceOf(usersByName(objects), secret, object)
     .flat()
     .filter((user) =>
-      referencedNames([at(user, 'spec', 'valuesFrom'), at(user, 'spec', 'postBuild')]).includes(secret),
+      referencedObjectNames([at(user, 'spec', 'valuesFrom'), at(user, 'spec', 'postBuild')]).includes(secret),
     );
   return strongestSign([resourceSign, ...releases.map((release) => signOfObject(release, objects))]);
 }
@@ -179,7 +179,7 @@ function signOfCustomResource(object: KubeObject, objects: Objects): DataSign {
 /** The workloads, releases and other resources with possible data, by the names in their specs. */
 const usersByName = memoize((objects: Objects) =>
   groupByKeys(objects.filter(mayUseConfiguration), (user) =>
-    referencedNames(user.spec).flatMap((name) => namespacedIndexKeys(user, name)),
+    referencedObjectNames(user.spec).flatMap((name) => namespacedIndexKeys(user, name)),
   ),
 );
 
@@ -193,10 +193,10 @@ function mayUseConfiguration(object: KubeObject): boolean {
 const REFERENCE_KEY = /(name|secret|configMap)$/i;
 
 /** Returns the texts in the fields that may name another object. */
-export function referencedNames(value: unknown): string[] {
-  if (Array.isArray(value)) return value.flatMap(referencedNames);
+export function referencedObjectNames(value: unknown): string[] {
+  if (Array.isArray(value)) return value.flatMap(referencedObjectNames);
   if (!isMap(value)) return [];
   return Object.entries(value).flatMap(([key, inner]) =>
-    typeof inner === 'string' && REFERENCE_KEY.test(key) ? [inner] : referencedNames(inner),
+    typeof inner === 'string' && REFERENCE_KEY.test(key) ? [inner] : referencedObjectNames(inner),
   );
 }
