@@ -2,9 +2,8 @@ import { join } from 'path';
 import { FILES_PATH } from './identity';
 import { KafkaStreamsOptions } from './kafka-streams-options';
 import { FlowServer } from '../../core/flow/flow-server';
-import { findAcceptedNames, refuseUnlessAccepted } from '../../core/guarantees/named-violations';
+import { acceptsRisk, refuseUnlessAccepted } from '../../core/guarantees/named-violations';
 import { Rule } from '../../core/guarantees/rule';
-import { findConstruct } from '../../core/guarantees/warning-log';
 import { ComponentPlan } from '../../core/plan';
 import { checkImage } from '../../core/props/image';
 import { imageName, IMAGES } from '../../core/props/known-images';
@@ -30,10 +29,7 @@ export function withOffsetCheck(
   server?: FlowServer,
 ): ComponentPlan {
   const { settings = {}, files = [] } = component;
-  const processor = findConstruct(path);
-  if (processor && findAcceptedNames(Rule.DATA_INTEGRITY, processor, (name) => name === RISK).length > 0) {
-    return component;
-  }
+  if (acceptsRisk(Rule.DATA_INTEGRITY, path, RISK)) return component;
   const ownClass = Object.keys(settings).find(
     (key) => CONNECTION_CLASS.test(key) && !AVAILABLE_CLASS.test(settings[key]),
   );

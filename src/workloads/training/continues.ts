@@ -1,8 +1,5 @@
 import { TrainingJobProps } from './training-props';
 import { refuse } from '../../core/guarantees/message';
-import { findAcceptedNames } from '../../core/guarantees/named-violations';
-import { Rule } from '../../core/guarantees/rule';
-import { findConstruct } from '../../core/guarantees/warning-log';
 import { checkNamePart } from '../../core/props/values';
 import { COMPONENT_LABEL, INSTANCE_LABEL, STARTER_PART } from '../../render/builtin/names';
 
@@ -35,10 +32,4 @@ export function formerPodSelectors(continuedName: string, ownName: string): stri
     `${INSTANCE_LABEL}=${continuedName}`,
     `${CONTINUES_LABEL}=${continuedName},${INSTANCE_LABEL}!=${ownName}`,
   ].map((selector) => `${selector},${COMPONENT_LABEL}!=${STARTER_PART}`);
-}
-
-/** Whether the pods copy the former run's folder before they write to it. continue-run.sh offers the risk. */
-export function keepsFormerFiles(path: string): boolean {
-  const job = findConstruct(path);
-  return !job || findAcceptedNames(Rule.DATA_INTEGRITY, job, (name) => name === 'continues: copy').length === 0;
 }

@@ -1,11 +1,13 @@
 import { posix } from 'path';
-import { formerPodSelectors, keepsFormerFiles } from './continues';
+import { formerPodSelectors } from './continues';
 import { listFolders, pathOrUrl, RunFolder, RunFolders } from './folders';
 import { TrainingRequest } from './framework';
 import { trainingScriptText } from './scripts';
 import { pathOrRemote } from './stored-results';
 import { TrainingJobProps } from './training-props';
 import { refuse } from '../../core/guarantees/message';
+import { acceptsRisk } from '../../core/guarantees/named-violations';
+import { Rule } from '../../core/guarantees/rule';
 import { ComponentPlan } from '../../core/plan';
 import { folderOwner } from '../../core/store/folder-owner';
 import { resolveScriptImage } from '../../render/after';
@@ -85,7 +87,9 @@ export function withStartStep(
           NAMESPACE: namespaceName,
           RUN_FORMER_PODS: formerPodSelectors(continuedName, name).join(' '),
           RUN_FORMER_SECONDS: String(startSeconds),
-          ...(keepsFormerFiles(path) && { RUN_FORMER_COPY: `${pathOrRemote(checkpoints!)}.before-${props.run}` }),
+          ...(!acceptsRisk(Rule.DATA_INTEGRITY, path, 'continues: copy') && {
+            RUN_FORMER_COPY: `${pathOrRemote(checkpoints!)}.before-${props.run}`,
+          }),
         }),
       },
       ...(continuedName && { permissions: [{ apiGroup: '', resource: 'pods', verbs: ['list'] }] }),

@@ -22,7 +22,7 @@ import { workersPlan, WorkersRequest } from './workers-plan';
 import { addStateTopic } from './written-topics';
 import { replicasEdits } from '../../../core/guarantees/edits';
 import { refuse } from '../../../core/guarantees/message';
-import { declareRisks, findAcceptedNames } from '../../../core/guarantees/named-violations';
+import { acceptsRisk, declareRisks } from '../../../core/guarantees/named-violations';
 import { Rule } from '../../../core/guarantees/rule';
 import { addValidation } from '../../../core/guarantees/validation';
 import { oncePerSynthesis } from '../../../core/manifests/write/single-validation';
@@ -144,8 +144,7 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
       clientOf,
       addConnector: (connector) => this.registerConnector(connector),
       guardTopics: (writer) => {
-        const isAccepted = (risk: string) => risk === `${writer.riskName}: other writer`;
-        if (findAcceptedNames(Rule.DATA_INTEGRITY, this, isAccepted).length === 0) guardedWriters.push(writer);
+        if (!acceptsRisk(Rule.DATA_INTEGRITY, this, `${writer.riskName}: other writer`)) guardedWriters.push(writer);
       },
       mountSecret: (secret) => this.mountSecretOnce(secret),
       allowEgress: (addresses) => allowEgress(this, plan, this.podLabels, addresses),

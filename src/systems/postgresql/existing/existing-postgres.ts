@@ -13,7 +13,7 @@ import { ExistingPostgresProps, PostgresAdmin } from './existing-postgres-props'
 import { TRANSACTION_MODE_RISK } from './session-sql';
 import { existingCapturesTask, existingSetupTask, JOB_USER, JobAccess, WatchedCaptures } from './tasks';
 import { refuse, warn } from '../../../core/guarantees/message';
-import { findAcceptedNames } from '../../../core/guarantees/named-violations';
+import { acceptsRisk } from '../../../core/guarantees/named-violations';
 import { Rule } from '../../../core/guarantees/rule';
 import { memoize } from '../../../core/manifests/lookups';
 import { DestinationPlan, Failure } from '../../../core/plan';
@@ -287,13 +287,12 @@ export class ExistingPostgres extends ExistingCluster implements IPostgresCluste
 
   private jobAccess(credentials: UserCredentials, database: string): JobAccess {
     const login = { ...taskLogin(this.server, credentials, 'PG'), destinations: this.directDestinations };
-    const accepted = findAcceptedNames(Rule.SECURITY_LEAST_PRIVILEGE, this, (name) => name === TRANSACTION_MODE_RISK);
     return {
       image: this.image,
       address: this.directAddress,
       login,
       database,
-      acceptsTransactionMode: accepted.length > 0,
+      acceptsTransactionMode: acceptsRisk(Rule.SECURITY_LEAST_PRIVILEGE, this, TRANSACTION_MODE_RISK),
     };
   }
 

@@ -9,7 +9,7 @@ import {
 } from './debezium';
 import { CaptureConnection, NO_TRIGGER_RISK } from '../../../../core/flow/capture';
 import { refuse } from '../../../../core/guarantees/message';
-import { findAcceptedNames, refuseUnlessAccepted } from '../../../../core/guarantees/named-violations';
+import { acceptsRisk, findAcceptedNames, refuseUnlessAccepted } from '../../../../core/guarantees/named-violations';
 import { Rule } from '../../../../core/guarantees/rule';
 import { GIB } from '../../../../core/props/bytes';
 import { formatValue, checkWholeSeconds, checkNamePart } from '../../../../core/props/values';
@@ -51,14 +51,13 @@ export class KafkaCapture {
     const compacted = isCompacted(context, topicOptions);
     if (compacted && !wholeRows) refuseLostValues(call);
     const converters = effectiveConverters(context.workerSettings, config);
-    const isWithoutTrigger = (risk: string) => risk === `${call.riskName}: ${NO_TRIGGER_RISK}`;
     const connection = database._connectCapture({
       ...call,
       name: `${connectName}-${name}`,
       run: snapshotToken,
       tables,
       wholeRows,
-      needsTrigger: wholeRows && findAcceptedNames(Rule.DATA_INTEGRITY, scope, isWithoutTrigger).length === 0,
+      needsTrigger: wholeRows && !acceptsRisk(Rule.DATA_INTEGRITY, scope, `${call.riskName}: ${NO_TRIGGER_RISK}`),
       unreported: unreportedPatterns(context, call, tables, config),
       peer: scope,
       chart: Chart.of(scope),
