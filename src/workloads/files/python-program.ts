@@ -1,9 +1,9 @@
 import { posix } from 'path';
 import { resolveSetup } from './setup';
 import { TrainingFiles } from './training-files';
-import { resolveWorkingFiles, WORKING_DIRECTORY } from './working-files';
+import { findMissingScript, resolveWorkingFiles, WORKING_DIRECTORY } from './working-files';
 import { refuse } from '../../core/guarantees/message';
-import { ComponentPlan, WorkingFilePlan, WorkloadPlan } from '../../core/plan';
+import { ComponentPlan, WorkloadPlan } from '../../core/plan';
 import { stringLiteralCode } from '../../core/props/hint-code';
 
 /** The parts of a Python program on Spark or Flink that are not in its image. */
@@ -12,6 +12,18 @@ export interface PythonProgram {
   readonly setup?: string;
   /** The prop with the script, and its value. */
   readonly script: { readonly what: string; readonly value: string };
+}
+
+/** A Python file of a program, without its comment lines. */
+export interface PythonSource {
+  readonly name: string;
+  readonly code: string;
+}
+
+export function readPythonSources({ components }: WorkloadPlan): PythonSource[] {
+  return (components.find((component) => component.program)?.workingFiles?.files ?? [])
+    .filter((file) => file.path.endsWith('.py'))
+    .map((file) => ({ name: file.path, code: file.content.replace(/^[ \t]*#.*/gm, '') }));
 }
 
 /** Returns the path in the pods of a script that is named relative to `files`. */
@@ -31,8 +43,10 @@ export function withPythonProgram(
   hasRuns: boolean,
 ): WorkloadPlan {
   const files = resolveWorkingFiles(path, program.files ?? [], outdir);
-  const script = findScriptInFiles(program.script.value, program.files);
-  if (script !== undefined) checkScript(path, program, files);
+  const { what, value } = program.script;
+  const script = findScriptInFiles(value, program.files);
+  const missing = script && findMissingScript(value, files, (found) => `write ${what}: ${stringLiteralCode(found)}`);
+  if (missing) refuse({ path, what, ...missing });
   // Python adds the script's folder only in the process that runs the script.
   const folders = new Set([script && posix.dirname(script), WORKING_DIRECTORY]);
   const setup = program.setup === undefined ? undefined : resolveSetup(path, program.setup);
@@ -57,17 +71,4 @@ export function withPythonProgram(
 function withSetup(component: ComponentPlan, initSetup?: string): ComponentPlan {
   if (initSetup === undefined) return component;
   return { ...component, initSetup, environment: { ...component.environment, HOME: '/tmp' } };
-}
-
-function checkScript(path: string, { script: { what, value } }: PythonProgram, files: WorkingFilePlan[]): void {
-  if (files.some((file) => file.path === posix.normalize(value))) return;
-  const namesake = files.find((file) => posix.basename(file.path) === posix.basename(value));
-  refuse({
-    path,
-    what,
-    problem: `${value} is none of the program's files`,
-    change: namesake
-      ? `write ${what}: ${stringLiteralCode(namesake.path)}`
-      : 'add it to files, or write its path in the image',
-  });
 }

@@ -1,4 +1,5 @@
 import { isUtf8 } from 'buffer';
+import { posix } from 'path';
 import { SourceFile } from './source-files';
 import { TrainingFiles } from './training-files';
 import { refuse } from '../../core/guarantees/message';
@@ -22,6 +23,20 @@ export function resolveWorkingFiles(path: string, files: TrainingFiles[], outdir
     if (isUtf8(bytes) && !bytes.includes(0)) return { path: source.path, content: bytes.toString() };
     return { path: source.path, content: bytes.toString('base64'), binary: true };
   });
+}
+
+/** Returns the problem and its fix if a script is none of the files. `formatFix` words the fix for another path. */
+export function findMissingScript(
+  script: string,
+  files: WorkingFilePlan[],
+  formatFix: (path: string) => string,
+): { problem: string; change: string } | undefined {
+  if (files.some((file) => file.path === posix.normalize(script))) return undefined;
+  const namesake = files.find((file) => posix.basename(file.path) === posix.basename(script));
+  return {
+    problem: `the working directory has only the files, and ${script} is none of them`,
+    change: namesake ? formatFix(namesake.path) : 'add it to files, or write its absolute path in the image',
+  };
 }
 
 /** Refuses paths that leave the working directory, that the index of the ConfigMap can't hold, or that collide. */

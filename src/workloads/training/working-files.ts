@@ -1,4 +1,3 @@
-import { posix } from 'path';
 import { canRunScripts } from './entry-point';
 import { TrainingRequest } from './framework';
 import { TrainingJobProps } from './training-props';
@@ -7,7 +6,7 @@ import { Rule } from '../../core/guarantees/rule';
 import { ComponentPlan, WorkingFilePlan } from '../../core/plan';
 import { stringLiteralCode } from '../../core/props/hint-code';
 import { resolveScriptImage } from '../../render/after';
-import { WORKING_DIRECTORY } from '../files/working-files';
+import { findMissingScript, WORKING_DIRECTORY } from '../files/working-files';
 
 /** A relative path of a script, without variables and placeholders. */
 const RELATIVE_SCRIPT = /^[\w.][-\w./]*\.(py|sh)$/;
@@ -41,14 +40,8 @@ export function checkScriptExists({ path, command, args }: TrainingRequest, file
   const script = words[position];
   const isSearchedInPath = position === 0 && !script.includes('/');
   if (isSearchedInPath || !RELATIVE_SCRIPT.test(script)) return;
-  if (files.some((file) => file.path === posix.normalize(script))) return;
-  const namesake = files.find((file) => posix.basename(file.path) === posix.basename(script));
-  refuseUnlessAccepted(Rule.WORKLOAD_RUNNABLE, 'command: script', {
-    path,
-    what: args ? 'args' : 'command',
-    problem: `the working directory has only the files of the job, and ${script} is none of them`,
-    change: namesake
-      ? `write ${stringLiteralCode(position === 0 ? `./${namesake.path}` : namesake.path)}`
-      : 'add it to files, or write its absolute path in the image',
-  });
+  const formatFix = (found: string) => `write ${stringLiteralCode(position === 0 ? `./${found}` : found)}`;
+  const missing = findMissingScript(script, files, formatFix);
+  const what = args ? 'args' : 'command';
+  if (missing) refuseUnlessAccepted(Rule.WORKLOAD_RUNNABLE, 'command: script', { path, what, ...missing });
 }

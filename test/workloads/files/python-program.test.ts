@@ -144,7 +144,7 @@ test.each(WITHOUT_RUNS.slice(0, 2))('an active run of %s does not wait for prune
 
 test.each([RUNS[0], RUNS[2]])('the script of %s must be one of the files', (_, declare) => {
   expect(() => declare({ script: 'udfs.py' })).toThrow(/fix: (file|script): 'lib\/udfs.py'/);
-  expect(() => declare({ script: '../main.py' })).toThrow("none of the program's files");
+  expect(() => declare({ script: '../main.py' })).toThrow('../main.py is none of them');
   for (const script of ['lib/udfs.py', './main.py']) expect(podsOf(declare({ script }))).toBeDefined();
 });
 
