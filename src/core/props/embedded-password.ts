@@ -11,11 +11,12 @@ export function embedsPassword(text: string): boolean {
   return PASSWORD_IN_URL.test(withoutReferences) || PASSWORD_IN_JAAS.test(withoutReferences);
 }
 
-const SECRET_NAME = /(password|passphrase|secret|token|(secret|private|api)[._-]?(access[._-]?)?key)$/i;
+const SECRET_NAME =
+  /(password|passphrase|secret|token|credential|user[.-]info|(secret|private|api|account)[._-]?(access[._-]?)?key)$/i;
 /** A password in a connection string of libpq. */
 const PASSWORD_IN_KEYWORDS = /(^|\s)password ?= ?[^\s]/;
 
-/** Whether a setting of a database has a secret, judged by its name or by a password inside of its value. */
+/** Whether a setting has a secret, judged by its name or by a password inside of its value. */
 export function isSecretSetting(name: string, value: string): boolean {
   const isSwitch = /^(true|false|on|off|)$/i.test(value);
   return (SECRET_NAME.test(name) && !isSwitch) || embedsPassword(value) || PASSWORD_IN_KEYWORDS.test(value);

@@ -6,6 +6,7 @@ import { SHADED_PACKAGE } from './kafka-connector';
 import { checkHasRelease } from './release';
 import { ResolvedProgram } from './resolved-program';
 import { checkClaimMode, checkIgnoredSettings } from './settings';
+import { checkIdleTimeoutOfPython } from './sql/joins';
 import { sqlProgram } from './sql/program';
 import { checkStatements } from './sql/statements';
 import { withJars, withLogins, withSecrets } from './start-steps';
@@ -18,7 +19,12 @@ import { variableNames } from '../../core/props/pod';
 import { checkProgramArguments, checkEntryClass, suggestPathInImage } from '../../core/props/program';
 import { formatValue } from '../../core/props/values';
 import { resolveDownloads } from '../../workloads/cluster/downloads';
-import { findScriptInFiles, PythonProgram, withPythonProgram } from '../../workloads/files/python-program';
+import {
+  findScriptInFiles,
+  PythonProgram,
+  readPythonSources,
+  withPythonProgram,
+} from '../../workloads/files/python-program';
 import { IStreamApplication, StreamRequest } from '../../workloads/stream/stream-application';
 import { StreamProcessorProps } from '../../workloads/stream/stream-processor-props';
 
@@ -134,6 +140,7 @@ export class FlinkApplication implements IStreamApplication {
     const plan = pythonProgram
       ? withPythonProgram(request, basePlan, pythonProgram, request.release !== undefined)
       : basePlan;
+    checkIdleTimeoutOfPython(request.path, readPythonSources(plan), this.options.config);
     checkImageContents(request.path, this.options, needs);
     const components = plan.components.map((each) => withJars(withLogins(withSecrets(each, secrets), databases), jars));
     return { ...plan, components };

@@ -1,6 +1,7 @@
 import { parseOptions, parseStatements } from './statements';
 import { ScriptTable } from './tables';
 import { refuse } from '../../../core/guarantees/message';
+import { PythonSource } from '../../../workloads/files/python-program';
 import { IDLE_TIMEOUT_KEY } from '../settings';
 
 /*
@@ -21,6 +22,9 @@ const COMPARISON = new RegExp(
   'gi',
 );
 const WINDOW_COLUMNS = ['window_start', 'window_end', 'window_time'];
+/** A join of tables, as a method or in SQL. Those of strings and paths are none. */
+const PYTHON_JOIN = /(?<!['"]|path)\.(\w+_outer_)?join(_lateral)?\(|\sJOIN\s/i;
+const PYTHON_WATERMARK = /\.watermark\(|\bWATERMARK\s+FOR\b/i;
 
 /** @throws if a script joins on event time, and doesn't say how long a side without records is waited for */
 export function checkIdleTimeout(
@@ -33,13 +37,28 @@ export function checkIdleTimeout(
   const isChosen =
     IDLE_TIMEOUT_KEY in config ||
     statements.some((statement) => /^SET\b/i.test(statement) && IDLE_TIMEOUT_KEY in parseOptions(statement));
-  if (isChosen || !joinsOnEventTime(statements, tables)) return;
+  if (!isChosen && joinsOnEventTime(statements, tables)) refuseJoin(path, 'statements', 'they join on event time');
+}
+
+/** The same for the Table API, where any join counts if a table has a watermark. */
+export function checkIdleTimeoutOfPython(
+  path: string,
+  sources: PythonSource[],
+  config: Record<string, string> = {},
+): void {
+  const has = (pattern: RegExp) => sources.some(({ code }) => pattern.test(code));
+  const isChosen = IDLE_TIMEOUT_KEY in config || sources.some(({ code }) => code.includes(IDLE_TIMEOUT_KEY));
+  const joining = sources.find(({ code }) => PYTHON_JOIN.test(code));
+  if (isChosen || !joining || !has(/\bpyflink\.table\b/) || !has(PYTHON_WATERMARK)) return;
+  refuseJoin(path, 'files', `${joining.name} joins tables that have an event time`);
+}
+
+function refuseJoin(path: string, what: string, cause: string): never {
   const setting = (value: string) => `config: { '${IDLE_TIMEOUT_KEY}': '${value}' }`;
   refuse({
     path,
-    what: 'statements',
-    problem:
-      'they join on event time, so the job either waits while a partition has no records, or joins without the rows of a delayed producer',
+    what,
+    problem: `${cause}, so the job either waits while a partition has no records, or joins without the rows of a delayed producer`,
     change: `write ${setting('0 s')} to wait, or ${setting('1 min')} with the longest delay of a producer`,
   });
 }

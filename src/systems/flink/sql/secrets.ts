@@ -2,15 +2,13 @@ import { parseOptions, parseStatementsWithHints } from './statements';
 import { refuse } from '../../../core/guarantees/message';
 import { refuseUnlessAccepted } from '../../../core/guarantees/named-violations';
 import { Rule } from '../../../core/guarantees/rule';
-import { embedsPassword } from '../../../core/props/embedded-password';
+import { isSecretSetting } from '../../../core/props/embedded-password';
 import { StreamRequest } from '../../../workloads/stream/stream-application';
 
 /*
  * Secrets in the options of a script. Flink SQL can't read variables, so scripts/fill-secrets.sh replaces them.
  */
 
-/** The name of an option that ends like that of a secret. */
-const SECRET_NAME = /(password|secret|token|credential|user[.-]info|(secret|account)[.-](access[.-])?key)$/i;
 /** A password in a JAAS configuration, whatever the name of its login module is. */
 const JAAS_PASSWORD = /password ?= ?("|'')(?!\$\{)[^"']/i;
 /** A reference to an environment variable. Some connectors have placeholders in lower case, without `env:`. */
@@ -22,7 +20,7 @@ const VARIABLE_REFERENCE = /\$\{(?:env:(\w+)|([A-Z_][A-Z\d_]*))\}/g;
  */
 export function resolveSecrets({ path, pods, databases = [] }: StreamRequest, script: string): string[] {
   const declared = (pods?.secretVariables ?? []).map(({ name }) => name);
-  checkExpansions(path, script, [...declared, ...databases.flatMap(({ jdbc }) => jdbc?.passwordVariable ?? [])]);
+  checkSecretReferences(path, script, [...declared, ...databases.flatMap(({ jdbc }) => jdbc?.passwordVariable ?? [])]);
   const hasKafkaProvider = script.includes('EnvVarConfigProvider');
   const used = new Set<string>();
   for (const options of parseStatementsWithHints(script).map(parseOptions)) {
@@ -52,14 +50,14 @@ export function resolveSecrets({ path, pods, databases = [] }: StreamRequest, sc
   return [...used];
 }
 
-/** Kubernetes replaces `$(NAME)` in the command, of which the statements are a part. */
-function checkExpansions(path: string, script: string, secrets: string[]): void {
+/** Unlike in arguments, `$(NAME)` stays text in the statements. */
+function checkSecretReferences(path: string, script: string, secrets: string[]): void {
   const name = secrets.find((secret) => script.includes(`$(${secret})`));
   if (name === undefined) return;
   refuse({
     path,
     what: 'statements',
-    problem: `$(${name}) puts a secret into the arguments of the JobManagers, and into their log`,
+    problem: `nothing replaces $(${name}) in SQL, so the job gets this text instead of the secret`,
     change: suggestLogin({}, name),
   });
 }
@@ -72,7 +70,6 @@ function suggestLogin(options: Record<string, string>, variable: string): string
 }
 
 function isReadableSecret(option: string, value: string): boolean {
-  if (value.search(VARIABLE_REFERENCE) >= 0) return false;
-  if (SECRET_NAME.test(option)) return value !== '' && !value.startsWith('${');
-  return embedsPassword(value) || (option.endsWith('jaas.config') && JAAS_PASSWORD.test(value));
+  if (value.search(VARIABLE_REFERENCE) >= 0 || /^\$\{[^}]*\}$/.test(value)) return false;
+  return isSecretSetting(option, value) || (option.endsWith('jaas.config') && JAAS_PASSWORD.test(value));
 }

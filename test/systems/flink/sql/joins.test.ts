@@ -1,4 +1,5 @@
 import { synthSql } from './declare';
+import { FlinkApplication, FlinkVersion, TrainingFiles } from '../../../../src';
 import { compareManifests } from '../../../../src/cli/check/compare';
 import { errorOf } from '../../../risks';
 
@@ -52,4 +53,27 @@ test('another choice keeps the state', () => {
   const rules = compareManifests(manifests('0 s', '1'), manifests('1 h', '2')).map(({ rule }) => rule);
   expect(rules).toContain('change/restarted');
   expect(rules).not.toContain('change/stream-state');
+});
+
+describe('the Table API in files', () => {
+  const TABLE = 'from pyflink.table import *\nschema = Schema.new_builder().watermark("at", "at")';
+  const synth = (code: string, config = {}) => {
+    const files = [TrainingFiles.fromTexts({ 'job.py': code })];
+    const options = { version: FlinkVersion.V2_3_0, image: 'registry.example.com/pyflink:1', files, config };
+    return synthSql({}, () => ({ application: FlinkApplication.python({ ...options, script: 'job.py' }) }));
+  };
+
+  test.each(['orders.join(rates)', 'orders.left_outer_join(rates, on)', 'env.sql_query("SELECT * FROM a JOIN b")'])(
+    'needs the choice for %s',
+    (join) => {
+      expect(() => synth(`${TABLE}\n${join}`)).toThrow(`job.py joins tables that have an event time`);
+      expect(synth(`${TABLE}\n${join}`, { [KEY]: '0 s' }).config).toContain(`${KEY}: 0 s\n`);
+    },
+  );
+
+  test.each([
+    ['joins only texts', `${TABLE}\n", ".join(os.path.join(a, b))`],
+    ['has no watermark', 'from pyflink.table import *\norders.join(rates)'],
+    ['makes the choice itself', `${TABLE}\nconfig.set("${KEY}", "0 s")\norders.join(rates)`],
+  ])('needs none if it %s', (_, code) => expect(() => synth(code)).not.toThrow());
 });

@@ -53,8 +53,8 @@ test.each([
   expect(variableOf(synth(table(options)).leader, 'SQL_SECRETS')).toBeUndefined();
 });
 
-test('Kubernetes must not put a secret into the statements', () => {
-  expect(() => synth(table("'url' = 'https://a/$(OTHER)'"))).toThrow(/into their log\n {2}fix: write \$\{env:OTHER\}/);
+test('a secret in the form of Kubernetes, which stays text, is refused', () => {
+  expect(() => synth(table("'url' = 'https://a/$(OTHER)'"))).toThrow(/instead of the secret\n {2}fix: write \$\{env:OTHER\}/);
 });
 
 test("the operator's pods can't replace a variable", () => {
