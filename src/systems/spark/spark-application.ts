@@ -1,6 +1,6 @@
 import { batchPlan } from './batch-plan';
 import { Application } from './components';
-import { checkQueryNames } from './driver-checks';
+import { checkQueryNames, checkResultIsWritten } from './driver-checks';
 import { OFFICIAL_IMAGES } from './official-image';
 import { SparkJarOptions, SparkOptions, SparkPythonOptions } from './spark-options';
 import { checkStreamProps, streamPlan } from './stream-plan';
@@ -70,7 +70,9 @@ export class SparkApplication implements IBatchApplication, IStreamApplication {
 
   /** Returns the plan of a batch job. @throws if Spark does not support the declaration @internal */
   public _planBatch(request: BatchRequest): WorkloadPlan {
-    return this.withPython(request, batchPlan(request, this.application), request.run !== undefined);
+    const plan = this.withPython(request, batchPlan(request, this.application), request.run !== undefined);
+    checkResultIsWritten(request, plan);
+    return plan;
   }
 
   /** Returns the plan of a stream processor. @throws if Spark does not support the declaration @internal */

@@ -135,15 +135,17 @@ describe.each(RUNNERS)('a stream %s', (_, runner) => {
   const random = `${folder}/0b6c1c52-7d0e-4a53-9a53-6f1d2f3c4b5a`;
   const listing = (...lines: string[]) => ({ HADOOP: `printf '%s\\n' 'WARN no native library' ${lines.join(' ')}` });
 
-  test('does not start again after only unnamed queries have run', () => {
-    const { status, stderr, words } = run(sessions(runner), listing(random));
+  test.each([
+    ['alone', [random]],
+    ['beside a named one', [random, `${folder}/totals`]],
+  ])('does not start again after an unnamed query has run %s', (_name, folders) => {
+    const { status, stderr, words } = run(sessions(runner), listing(...folders));
     expect({ status, words }).toEqual({ status: 1, words: [''] });
     expect(stderr).toContain(`${random}\nGive each query a queryName`);
   });
 
   test.each([
     ['with a named query', listing(`${folder}/totals`)],
-    ['with a named query and the folder of an unnamed one', listing(random, `${folder}/totals`)],
     ['for the first time', { HADOOP: `echo "ls: ${folder}: No such file or directory" >&2; exit 1` }],
   ])('starts %s', (_name, environment) => {
     expect(run(sessions(runner), environment)).toMatchObject({ status: 0, stderr: '' });
