@@ -25,11 +25,34 @@ test.each([
   'exec python train.py; echo unreachable',
   'python train.py; code=$?; echo done; exit $code',
   'python train.py || exit 1; echo done',
+  'python train.py || { echo failed; exit 1; }',
+  'python train.py || (date; exit 1)',
+  'python train.py --resume || python train.py',
+  'python train.py || code=$?; echo done; exit ${code:-0}',
+  'rm -r old || true; python train.py',
+  'python -m pip install rich || true; python train.py',
+  'set -e; python train.py && exit 0; exit 1',
+  'set -e; set +e; rm old; set -e; python train.py; echo done',
+  'python train.py & pid=$!; trap "kill $pid; wait" TERM; wait $pid',
   'python serve.py & python train.py',
   'if python probe.py; then python train.py --resume; else cd new && python train.py; fi',
   'case $RANK in 0) python chief.py ;; *) python worker.py ;; esac',
 ])('%j hides no failure', (script) => {
   expect(() => declare({ command: ['sh', '-c', script] })).not.toThrow();
+});
+
+test.each([
+  ['python train.py || true', 'remove that fallback', 'python train.py'],
+  ['python train.py || exit 0', 'remove that fallback', 'python train.py'],
+  ['./train && date || echo failed', 'end it with exit 1', './train && date || { echo failed; exit 1; }'],
+  ['./train || { date; echo failed; }; exit', 'end it with exit 1', './train || { date; echo failed; exit 1; }; exit'],
+  ['./train --resume || ./train || :', 'remove that fallback', './train --resume || ./train'],
+  ['./train && echo trained; date', 'write ; instead of &&', './train; echo trained; date'],
+  ['set +e; ./train; true', 'remove set +e', './train; true'],
+  ['./train & wait', 'write wait $!', './train & wait $!'],
+])('%j is refused although the shell has -e', (script, fix, fixed) => {
+  expect(() => declare({ command: ['sh', '-ec', script] })).toThrow(fix);
+  expect(() => declare({ command: ['sh', '-ec', fixed] })).not.toThrow();
 });
 
 test('a script of files is checked too', () => {
@@ -41,7 +64,7 @@ test('a script of files is checked too', () => {
 });
 
 test.each([
-  'python train.py; echo done',
+  'python train.py; true',
   'cd code\ntorchrun train.py\ncp model.pt "$OUTPUT_DIR"',
   'tune run lora output_dir=$(CHECKPOINT_DIR); date',
   'if [ -e last ]; then python train.py --resume; else ./train; fi; echo done',

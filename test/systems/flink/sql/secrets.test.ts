@@ -54,7 +54,9 @@ test.each([
 });
 
 test('a secret in the form of Kubernetes, which stays text, is refused', () => {
-  expect(() => synth(table("'url' = 'https://a/$(OTHER)'"))).toThrow(/instead of the secret\n {2}fix: write \$\{env:OTHER\}/);
+  expect(() => synth(table("'url' = 'https://a/$(OTHER)'"))).toThrow(
+    /instead of the secret\n {2}fix: write \$\{env:OTHER\}/,
+  );
 });
 
 test("the operator's pods can't replace a variable", () => {
