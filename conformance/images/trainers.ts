@@ -14,6 +14,15 @@ export function keyOf(layer: string): string {
   return basename(dirname(layer));
 }
 
+/** Adds find to a root folder. The official images have it, and the pods need it to copy checkpoints. */
+export async function addFind(root: string): Promise<void> {
+  const packages = mkdtempSync(`${root}-packages-`);
+  await command('bash', [join(__dirname, 'base', 'download.sh'), packages, 'findutils'], { seconds: 900 });
+  const archive = readdirSync(packages).find((name) => name.startsWith('findutils_'))!;
+  await command('dpkg-deb', ['-x', join(packages, archive), root], { seconds: 60 });
+  rmSync(packages, { recursive: true });
+}
+
 /** Returns the layer as a tar archive, with the shared programs and those of a framework. */
 export async function trainersLayer(framework: string): Promise<string> {
   const names = readdirSync(TRAINERS).filter(
@@ -29,6 +38,7 @@ export async function trainersLayer(framework: string): Promise<string> {
         for (const name of names) {
           cpSync(join(TRAINERS, name), join(work, AT, name));
         }
+        await addFind(work);
         await command('chmod', ['-R', 'u=rwX,go=rX', work], { seconds: 60 });
         await command('chown', ['-R', '0:0', work], { seconds: 60 });
         await dated(work);

@@ -7,7 +7,7 @@ import { command } from '../../harness/artifacts/command';
 import { dated, packed } from '../image';
 import { compiled, pythonEnv, pythonLayer, TRAINER } from '../python/recipe';
 import { cachedImage, SuiteImage } from '../suite-image';
-import { AT, keyOf } from '../trainers';
+import { addFind, AT, keyOf } from '../trainers';
 
 const REQUIREMENTS = join(__dirname, 'requirements.txt');
 const VERSION = /^jax==(.+)$/m.exec(readFileSync(REQUIREMENTS, 'utf8'))![1];
@@ -77,15 +77,20 @@ async function build(): Promise<string> {
     'jax',
     { name: JAX_IMAGE, layers: [base, await wheelsLayer(base)], cmd: ['python3'], env: pythonEnv, user: TRAINER },
     {
-      inputs: files.map((path) => ({ path })),
+      inputs: [...files, join(__dirname, '..', 'trainers.ts')].map((path) => ({ path })),
       fill: async (root) => {
         for (const file of files) {
           cpSync(file, join(root, AT, basename(file)));
         }
+        await addFind(root);
         await command('chmod', ['-R', 'u=rwX,go=rX', root], { seconds: 60 });
       },
     },
   );
 }
 
-export const JAX: SuiteImage = { build, sources: ['images/jax', 'images/python', ...PROGRAMS], said: `JAX ${VERSION}` };
+export const JAX: SuiteImage = {
+  build,
+  sources: ['images/jax', 'images/python', 'images/trainers.ts', ...PROGRAMS],
+  said: `JAX ${VERSION}`,
+};

@@ -52,7 +52,7 @@ export function trainingPlan(
     const problem = 'it has no effect without after, continues or an object store';
     refuse({ path, what: 'scriptImage', problem, change: 'remove scriptImage' });
   }
-  const started = withStartStep(request, workName, withStoredResults(path, limited, folders, props), folders, props);
+  const started = withStartStep(request, workName, withStoredResults(request, limited, folders, props), folders, props);
   const components = [withScheduleOrAfter(request, started, props, earlier), ...others];
   const completePlan = {
     ...frameworkPlan,

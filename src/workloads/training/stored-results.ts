@@ -1,9 +1,12 @@
 import { CheckpointRequest } from './checkpoints';
 import { canRunScripts, checkScriptsCanRun } from './entry-point';
 import { pathOrUrl, RunFolder, RunFolders, startFolder } from './folders';
+import { TrainingRequest } from './framework';
 import { trainingScriptText } from './scripts';
 import { TrainingJobProps } from './training-props';
 import { refuse } from '../../core/guarantees/message';
+import { acceptsRisk } from '../../core/guarantees/named-violations';
+import { Rule } from '../../core/guarantees/rule';
 import { ComponentPlan } from '../../core/plan';
 import { rcloneRemote } from '../cluster/rclone';
 
@@ -29,17 +32,21 @@ function hasWritableWorkingDirectory(props: TrainingJobProps): boolean {
   return (props.files ?? []).length > 0 && canRunScripts(props);
 }
 
+/** Whether the pods keep spare copies of the checkpoints. They can only watch a local or mounted folder. */
+function keepsSpares(path: string, { checkpoints }: RunFolders, props: TrainingJobProps): boolean {
+  const isFolder = checkpoints && pathOrUrl(checkpoints).startsWith('/');
+  return (
+    Boolean(isFolder) && canRunScripts(props) && !acceptsRisk(Rule.DATA_INTEGRITY, path, 'checkpoints: spare copies')
+  );
+}
+
 /** Returns the variables that tell the scripts where to store what the trainer writes. */
 export function resultVariables({ checkpoints, output }: RunFolders, props: TrainingJobProps): Record<string, string> {
   const target = (folder: RunFolder) => pathOrRemote(startFolder(folder, props));
   const isWritable = hasWritableWorkingDirectory(props);
   const results = output ?? checkpoints;
-  const request: CheckpointRequest | undefined = props.checkpoints?._toRequest();
   return {
-    ...(checkpoints?.location.localCopy && {
-      RUN_CHECKPOINT_STORE: target(checkpoints),
-      RUN_CHECKPOINT_SECONDS: String(request!.takesSeconds),
-    }),
+    ...(checkpoints?.location.localCopy && { RUN_CHECKPOINT_STORE: target(checkpoints) }),
     ...(output?.location.store.objects &&
       (output.location.localCopy || isWritable) && { RUN_OUTPUT_STORE: target(output) }),
     ...(results && isWritable && { RUN_RESULTS: target(results) }),
@@ -48,13 +55,12 @@ export function resultVariables({ checkpoints, output }: RunFolders, props: Trai
 
 /** Returns the component with the scripts that store what its trainer writes. */
 export function withStoredResults(
-  path: string,
+  { path, environment: variables }: TrainingRequest,
   component: ComponentPlan,
   folders: RunFolders,
   props: TrainingJobProps,
 ): ComponentPlan {
-  const variables = resultVariables(folders, props);
-  const hasSeveralPods = component.replicas > 1 && !component.sweep;
+  const hasSeveralPods = (component.replicas > 1 && !component.sweep) || Boolean(component.ranks?.elastic);
   const uploads = [
     ...(variables.RUN_CHECKPOINT_STORE ? ['upload-checkpoints.sh'] : []),
     ...(variables.RUN_OUTPUT_STORE ? ['upload-output.sh'] : []),
@@ -63,7 +69,7 @@ export function withStoredResults(
     const alternative = 'write localCopy only in the entries of data';
     checkScriptsCanRun(path, props, { what: 'localCopy', purpose: 'uploads the results', alternative });
   }
-  if (variables.RUN_CHECKPOINT_STORE && (hasSeveralPods || component.ranks?.elastic)) {
+  if (variables.RUN_CHECKPOINT_STORE && hasSeveralPods) {
     refuse({
       path,
       what: 'localCopy',
@@ -72,13 +78,24 @@ export function withStoredResults(
         "write checkpoints: Checkpoints.claim('<claim>', { ... }), or localCopy: false in the options of the checkpoints if the trainer can write to a bucket",
     });
   }
-  const keepsResults = hasWritableWorkingDirectory(props);
-  const scripts = [...uploads, ...(keepsResults ? ['keep-results.sh'] : [])];
+  const spares = keepsSpares(path, folders, props) ? ['keep-spares.sh'] : [];
+  const watches = spares.length > 0 || variables.RUN_CHECKPOINT_STORE !== undefined;
+  const scripts = [
+    ...(watches ? ['watch-checkpoints.sh'] : []),
+    ...uploads,
+    ...(hasWritableWorkingDirectory(props) ? ['keep-results.sh'] : []),
+    ...spares,
+  ];
   if (scripts.length === 0) return component;
   const usesBuckets = uploads.length > 0 || variables.RUN_RESULTS?.startsWith(':');
+  const checkpoints: CheckpointRequest | undefined = props.checkpoints?._toRequest();
   return {
     ...component,
-    environment: { ...component.environment, ...(keepsResults && hasSeveralPods && { RUN_RESULTS_BY_HOST: 'yes' }) },
+    environment: {
+      ...component.environment,
+      ...(watches && { RUN_CHECKPOINT_SECONDS: String(checkpoints!.takesSeconds) }),
+      ...(hasSeveralPods && { RUN_SEVERAL_PODS: 'yes' }),
+    },
     runHooks: [...(usesBuckets ? ['buckets.sh'] : []), 'file-lists.sh', ...scripts].map(trainingScriptText).join(''),
   };
 }

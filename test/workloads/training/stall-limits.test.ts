@@ -33,7 +33,14 @@ describe('stalledAfter', () => {
       RUN_STALLED_SECONDS: '1800',
       RUN_STALLED_FROM_START: 'yes',
     });
-    expect(command[2].match(/[-a-z]+\.sh/g)).toEqual(['wait-for-pods.sh', 'stalled.sh', 'run.sh']);
+    expect(command[2].match(/[-a-z]+\.sh/g)).toEqual([
+      'file-lists.sh',
+      'watch-checkpoints.sh',
+      'keep-spares.sh',
+      'wait-for-pods.sh',
+      'stalled.sh',
+      'run.sh',
+    ]);
   });
 
   test('without it, pods have no probe', () => expect(mainOf({}).livenessProbe).toBeUndefined());

@@ -1,6 +1,6 @@
 # shellcheck shell=sh disable=SC2034,SC2154
 # Stores the files that a successful trainer has written to its working directory, which is lost with the pod. It follows file-lists.sh, and precedes run.sh.
-# RUN_RESULTS: the run's folder in a volume or a bucket. Without it, such files fail the pod. RUN_RESULTS_BY_HOST: set if several pods share that folder.
+# RUN_RESULTS: the run's folder in a volume or a bucket. Without it, such files fail the pod. RUN_SEVERAL_PODS: set if they share that folder.
 
 list_working_files() {
   list_files . \( -name __pycache__ -o -name .cache -o -name '.*_cache' -o -name .venv -o -name site-packages -o -name '*.egg-info' \) -prune -o
@@ -25,7 +25,7 @@ keep_results() {
     return 0
   fi
   [ -s "$lists/results" ] || return 0
-  results=$RUN_RESULTS/workdir${RUN_RESULTS_BY_HOST:+/$(uname -n)}
+  results=$RUN_RESULTS/workdir${RUN_SEVERAL_PODS:+/$(uname -n)}
   if [ -z "$RUN_RESULTS" ]; then
     echo "error: these files of the working directory are lost with the pod. Declare output, or write them elsewhere below /tmp:" >&2
     # Another attempt would end in the same way.

@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { Duration } from 'cdk8s';
@@ -54,6 +55,15 @@ describe('checkpoints', () => {
     const trainer = `while [ "$(cat "$BUCKETS/${FOLDER}/1/model")" = first ]; do ${save}; sleep 0.6; done; exit 9`;
     expect((await stores.run(trainer, { checkpoints, localCopy: true })).code).toBe(9);
     expect(stores.read(FOLDER)).toEqual({ '1/model': 'second' });
+  });
+
+  test('of a trainer that never rests are not stored in a short pause between their files', () => {
+    const script = join(__dirname, '../../../../src/workloads/training/scripts/watch-checkpoints.sh');
+    // Each look has the seconds for which the upload is overdue, and those since the last change.
+    const looks = ['-100:55', '-70:3', '-30:40', '1:5', '10:15', '20:25'];
+    const watch = `. "$0"; RUN_CHECKPOINT_SECONDS=60; has_rested() { false; }
+      for look; do rest=\${look#*:}; ! seems_complete "\${look%:*}" || echo "$look"; done`;
+    expect(execFileSync('sh', ['-c', watch, script, ...looks], { encoding: 'utf8' })).toBe('20:25\n');
   });
 
   test('are stored when the trainer has succeeded', async () => {

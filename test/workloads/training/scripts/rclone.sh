@@ -33,6 +33,7 @@ case $command in
   deletefile) rm "$source" ;;
   lsf) list_files | sed 's|/.*|/|' | sort -u ;;
   *)
+    [[ $command != delete || ! -f $source ]] || exec rm "$source"
     while IFS= read -r file; do
       [ -f "$source/$file" ] || continue
       [ -z "$keeps" ] || [ ! -e "$target/$file" ] || continue
