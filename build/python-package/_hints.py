@@ -97,7 +97,7 @@ def add_hints(package, item_types):
 
     def wrap_calls(type_name, owner):
         for name, member in list(vars(owner).items()):
-            method = getattr(getattr(member, "__func__", None) or getattr(member, "fget", member), "__jsii_name__", None)
+            method = getattr(getattr(member, "fget", member), "__jsii_name__", None)
             if name == "__init__" or (method and isinstance(member, (classmethod, property, types.FunctionType))):
                 wrap_member(owner, name, functools.partial(error_of, type_name, method=method))
 

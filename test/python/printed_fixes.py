@@ -177,13 +177,14 @@ class Output(unittest.TestCase):
             self.assert_only_frames_of_the_user(stderr)
 
     def test_a_constructor(self):
-        stderr = self.stderr_of("d.ValkeyCluster(chart, 'cache', version=d.ValkeyVersion.V9, replicas=3, cluster_name='A b')")
-        self.assertIn("shop/cache (main.py:4): cluster_name: ", stderr)
+        stderr = self.stderr_of("d.ValkeyCluster(chart, 'cache', version=d.ValkeyVersion.V9, replicas=3, max_connections=-1)")
+        self.assertIn("shop/cache (main.py:4): max_connections: ", stderr)
         self.assert_only_frames_of_the_user(stderr)
 
     def test_a_warning(self):
-        stderr = self.stderr_of("d.KafkaCluster.development(chart, 'events', version=d.KafkaVersion.V4_3_1, added_listeners=[{'name': 'old', 'port': 9096}])")
-        self.assertRegex(stderr, r"warning: shop/events \(main\.py:4\): added_listeners: .*\n  fix: call admit_to_listener\(peer, 'old'\)")
+        risk = "d.Risk.accept(d.Rule.MEMORY_HEAP, 'only a test')"
+        stderr = self.stderr_of(f"d.ValkeyCluster(chart, 'cache', version=d.ValkeyVersion.V9, replicas=3, accepted_risks=[{risk}])")
+        self.assertRegex(stderr, r"warning: shop/cache \(main\.py:4\): accepted_risks: .*\n  fix: remove it")
 
     def test_an_error_of_the_user_keeps_its_frames(self):
         self.assertIn("JavaScriptError", self.stderr_of("d.ValkeyCluster(chart, 'cache', version=d.ValkeyVersion.V9, replicas=3)", "chart.add_dependency(chart)"))

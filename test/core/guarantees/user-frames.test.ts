@@ -74,7 +74,8 @@ test.each([
 });
 
 test('a warning has the line, and the manifests have none', () => {
-  const declaration = "new d.KafkaCluster(chart, 'a', { ...kafka, addedListeners: [{ name: 'old', port: 9096 }] });";
+  const declaration =
+    "new d.KafkaCluster(chart, 'a', { ...kafka, acceptedRisks: [d.Risk.accept(d.Rule.MEMORY_HEAP, 'only a test')] });";
   expect(placesIn(stderrOf([declaration, 'app.synth();']))).toEqual(['warning: shop/a (main.ts:7)']);
   expect(readFileSync(join(folder, 'dist/shop.k8s.yaml'), 'utf8')).not.toMatch(/main\.[jt]s/);
 });
