@@ -111,6 +111,16 @@ describe('bin/cdk8s-data as a process', () => {
     expect(loadedBy(name, '--unknown').filter((file) => isForSynthesis.test(file))).toEqual([]);
   });
 
+  test.each(['survives', 'check'])('%s loads the slower parser of YAML only for a document that needs it', (name) => {
+    const loadsIt = (text: string) => {
+      const file = write('store.yaml', text);
+      const files = loadedBy(name, ...(name === 'check' ? ['--previous', file] : []), file);
+      return files.some((one) => one.startsWith('node_modules/yaml/'));
+    };
+    const common = stringify(ours());
+    expect([loadsIt(common), loadsIt(common.replace('name: store', 'name: &name store'))]).toEqual([false, true]);
+  });
+
   test('reads standard input to its end, such as the output of kubectl or helm', () => {
     const old = write('old.yaml', stringify(ours()));
     const piped = (input: string, ...words: string[]) => launchWithInput(input, 'check', ...words);

@@ -2,7 +2,7 @@
  * kubectl ignores the indentation of lines between brackets or quotes. The package `yaml` requires that of YAML 1.2.
  */
 
-import { CST, Lexer } from 'yaml';
+import { yaml } from './yaml-package';
 
 export const QUOTED = /^(?:"(?:[^"\\]|\\[^])*"|'(?:[^']|'')*')$/;
 
@@ -34,6 +34,7 @@ export function indentFlowValues(source: string): string {
 
 /** Yields the outermost values between brackets or quotes, up to the first without an end. */
 function* flowValueRanges(text: string): Generator<FlowValueRange> {
+  const { CST, Lexer } = yaml();
   let [offset, from, depth, previous] = [0, 0, 0, ''];
   for (const token of new Lexer().lex(text)) {
     const type = previous === CST.SCALAR ? 'scalar' : (CST.tokenType(token) ?? '');

@@ -1,8 +1,9 @@
-import { Alias, isAlias, isMap, isScalar, isSeq, Node, parseAllDocuments, Scalar, YAMLMap } from 'yaml';
+import type { Alias, Node, Scalar, YAMLMap } from 'yaml';
 import { parsePlainKey, parsePlainScalar } from './plain-value';
 import { Fields } from '../value';
 import { TOO_DEEP_MESSAGE } from './nesting';
 import { QUOTED } from './yaml-indentation';
+import { yaml } from './yaml-package';
 
 /** A position in the text of a document, with a remark. */
 interface TextRemark {
@@ -41,7 +42,7 @@ export function parseWithFullParser(source: string): {
   readonly error?: TextRemark;
 } {
   try {
-    const [document, secondDocument] = parseAllDocuments(source, OPTIONS);
+    const [document, secondDocument] = yaml().parseAllDocuments(source, OPTIONS);
     if (document === undefined) return { value: null, remarks: [] };
     const [error] = document.errors;
     if (error) {
@@ -96,16 +97,16 @@ class NodeReader {
    * accepts and kubectl does not.
    */
   private linkAliases(node: unknown, anchors: Map<string, Node>, inBrackets: boolean): void {
-    if (isAlias(node)) {
+    if (yaml().isAlias(node)) {
       const target = anchors.get(node.source);
       if (target === undefined) {
         throw new InvalidYamlError('an alias (*) without an anchor (&) of its name before it', offsetOf(node));
       }
       this.aliasTargets.set(node, target);
-    } else if (isScalar(node) || isMap(node) || isSeq(node)) {
+    } else if (yaml().isScalar(node) || yaml().isMap(node) || yaml().isSeq(node)) {
       if (node.anchor !== undefined) anchors.set(node.anchor, node);
-      if (isScalar(node)) return this.checkText(node, inBrackets);
-      const parts = isMap(node) ? node.items.flatMap(({ key, value }) => [key, value]) : node.items;
+      if (yaml().isScalar(node)) return this.checkText(node, inBrackets);
+      const parts = yaml().isMap(node) ? node.items.flatMap(({ key, value }) => [key, value]) : node.items;
       for (const part of parts) this.linkAliases(part, anchors, inBrackets || node.flow === true);
     }
   }
@@ -123,10 +124,10 @@ class NodeReader {
 
   private read(node: unknown): unknown {
     this.countValue();
-    if (isAlias(node)) return this.followAlias(node, (target) => this.read(target));
-    if (isSeq(node)) return node.items.map((item) => this.read(item));
-    if (isMap(node)) return this.fillMap({}, node);
-    return isScalar(node) ? scalarValue(node) : null;
+    if (yaml().isAlias(node)) return this.followAlias(node, (target) => this.read(target));
+    if (yaml().isSeq(node)) return node.items.map((item) => this.read(item));
+    if (yaml().isMap(node)) return this.fillMap({}, node);
+    return yaml().isScalar(node) ? scalarValue(node) : null;
   }
 
   /** Counts a value, and throws if aliases yield a larger share of the document than kubectl allows. */
@@ -166,8 +167,8 @@ class NodeReader {
   private fillMap(map: Fields, node: YAMLMap): Fields {
     const seenKeys = new Set<string>();
     for (const { key, value } of node.items) {
-      if (isScalar(key) && key.source === MERGE_KEY && (isPlain(key) || key.tag === `${TAG_PREFIX}merge`)) {
-        for (const merged of isSeq(value) ? [...value.items].reverse() : [value]) this.merge(map, merged);
+      if (yaml().isScalar(key) && key.source === MERGE_KEY && (isPlain(key) || key.tag === `${TAG_PREFIX}merge`)) {
+        for (const merged of yaml().isSeq(value) ? [...value.items].reverse() : [value]) this.merge(map, merged);
         continue;
       }
       const name = this.readKey(key);
@@ -188,9 +189,9 @@ class NodeReader {
 
   private merge(map: Fields, node: unknown): void {
     this.countValue();
-    if (isAlias(node) && isMap(this.aliasTargets.get(node))) {
+    if (yaml().isAlias(node) && yaml().isMap(this.aliasTargets.get(node))) {
       this.followAlias(node, (target) => this.fillMap(map, target as YAMLMap));
-    } else if (isMap(node)) {
+    } else if (yaml().isMap(node)) {
       this.fillMap(map, node);
     } else {
       throw new InvalidYamlError(`${MERGE_KEY} with a value that is no map`, offsetOf(node));
@@ -199,12 +200,12 @@ class NodeReader {
 
   private readKey(node: unknown): string {
     this.countValue();
-    if (isAlias(node)) return this.followAlias(node, (target) => this.readKey(target));
-    if (isMap(node) || isSeq(node)) throw new InvalidYamlError('a map or a list as a key', offsetOf(node));
+    if (yaml().isAlias(node)) return this.followAlias(node, (target) => this.readKey(target));
+    if (yaml().isMap(node) || yaml().isSeq(node)) throw new InvalidYamlError('a map or a list as a key', offsetOf(node));
     const name =
-      isScalar(node) && !isPlain(node)
+      yaml().isScalar(node) && !isPlain(node)
         ? String(scalarValue(node))
-        : parsePlainKey(isScalar(node) ? (node.source ?? '') : '');
+        : parsePlainKey(yaml().isScalar(node) ? (node.source ?? '') : '');
     return name ?? refuseNode('null as a key', node);
   }
 }

@@ -2,9 +2,9 @@
  * Splits configuration files into settings. The name of a nested setting has those of its sections before it.
  */
 
-import { parse } from 'yaml';
 import { Assignment, OTHER_TEXT, parseOptions, splitWords, withoutQuotes } from './command-syntax';
 import { fieldText } from './setting-sources';
+import { yaml } from '../../../core/manifests/read/yaml-package';
 import { isMap } from '../../../core/manifests/value';
 
 /** The files that may have settings, by their endings. Others have code or data. */
@@ -26,7 +26,7 @@ export function parseFile(name: string, text: string): Assignment[] {
 
 function tryParseYaml(text: string): unknown {
   try {
-    return parse(text, { logLevel: 'error', schema: 'failsafe', uniqueKeys: false });
+    return yaml().parse(text, { logLevel: 'error', schema: 'failsafe', uniqueKeys: false });
   } catch {
     return undefined;
   }
