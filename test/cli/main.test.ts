@@ -113,8 +113,8 @@ describe('bin/cdk8s-data as a process', () => {
 
   test.each(['survives', 'check'])('%s loads the slower parser of YAML only for a document that needs it', (name) => {
     const loadsIt = (text: string) => {
-      const file = write('store.yaml', text);
-      const files = loadedBy(name, ...(name === 'check' ? ['--previous', file] : []), file);
+      const previous = name === 'check' ? ['--previous', write('old.yaml', stringify(ours({ name: 'old' })))] : [];
+      const files = loadedBy(name, ...previous, write('store.yaml', text));
       return files.some((one) => one.startsWith('node_modules/yaml/'));
     };
     const common = stringify(ours());
