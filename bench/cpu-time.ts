@@ -10,7 +10,8 @@ export function cpuSeconds(cwd: string, ...command: string[]): number {
   const { status, stdout, stderr } = spawnSync('bash', ['-c', script, 'bash', ...command], {
     cwd,
     encoding: 'utf8',
-    env: { ...process.env, LC_ALL: 'C', CDK8S_CHECK_UPGRADE: 'false' },
+    // npx sets the NODE_OPTIONS of this repository, which users don't have
+    env: { ...process.env, NODE_OPTIONS: '', LC_ALL: 'C', CDK8S_CHECK_UPGRADE: 'false' },
   });
   if (status !== 0 || /^\w*Error\b/m.test(stderr)) throw new Error(`${command.join(' ')} failed: ${stderr}`);
   const times = [...stdout.split('\n')[1].matchAll(/(\d+)m([\d.]+)s/g)];

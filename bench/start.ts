@@ -18,17 +18,17 @@ const { values: options, positionals: others } = parseArgs({
 });
 const ROOT = join(__dirname, '..');
 const COMMAND = 'node_modules/cdk8s-data/bin/cdk8s-data';
-const FAST_TSX = 'node --require tsx/cjs main.ts';
+const TSX_FOR_COMMONJS = 'node --require tsx/cjs main.ts';
 
 /** The rows. Each runs in a project, where `venv` is the virtual environment. */
 const CALLS: Record<string, string[]> = {
   'an empty Node.js': ['node', '/dev/null'],
   'Node.js with cdk8s and cdk8s-plus': ['node', '--require', 'cdk8s-plus-27', '/dev/null'],
   '`node main.js`': ['node', 'main.js'],
-  [`\`${FAST_TSX}\``]: FAST_TSX.split(' '),
+  [`\`${TSX_FOR_COMMONJS}\``]: TSX_FOR_COMMONJS.split(' '),
   '`node --import tsx main.ts`': ['node', '--import', 'tsx', 'main.ts'],
   '`npx tsx main.ts`': ['npx', 'tsx', 'main.ts'],
-  [`\`cdk8s synth\` with \`${FAST_TSX}\``]: ['node_modules/.bin/cdk8s', 'synth', '--app', FAST_TSX],
+  [`\`cdk8s synth\` with \`${TSX_FOR_COMMONJS}\``]: ['node_modules/.bin/cdk8s', 'synth', '--app', TSX_FOR_COMMONJS],
   '`cdk8s synth` with `npx tsx main.ts`': ['node_modules/.bin/cdk8s', 'synth', '--app', 'npx tsx main.ts'],
   '`python main.py`': ['venv/bin/python', join(ROOT, 'examples/quickstart-python/main.py')],
   '`cdk8s-data --help`': [COMMAND, '--help'],
