@@ -26,7 +26,7 @@ export function groupByKeys<T>(items: readonly T[], keysOf: (item: T) => readonl
   return groups;
 }
 
-/** Returns a function that finds the items of a list that have a key. It reads each list once, which must not change. */
+/** Returns a function that finds the items with a key in a list. It reads a list once, so that must not change. */
 export function indexBy<T>(keysOf: (item: T) => readonly string[]): (items: readonly T[], key: string) => T[] {
   const indexOf = memoize((items: readonly T[]) => groupByKeys(items, keysOf));
   return (items, key) => indexOf(items).get(key) ?? [];

@@ -147,7 +147,7 @@ export const formatHolders = memoize((holders: readonly Holder[]) =>
   formatShortList([...new Set(holders.map(({ title }) => title))]),
 );
 
-/** Returns the holders that pass a test, once for each list and each `question`, which is all that the test depends on. */
+/** Returns the holders that pass a test, once for each list and `question`, which is all that the test depends on. */
 export function filterOnce(
   holders: readonly Holder[],
   question: readonly unknown[],

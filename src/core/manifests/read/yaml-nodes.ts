@@ -202,7 +202,7 @@ class NodeReader {
     this.countValue();
     if (yaml().isAlias(node)) return this.followAlias(node, (target) => this.readKey(target));
     if (yaml().isMap(node) || yaml().isSeq(node))
-      throw new InvalidYamlError('a map or a list as a key', offsetOf(node));
+      {throw new InvalidYamlError('a map or a list as a key', offsetOf(node));}
     const name =
       yaml().isScalar(node) && !isPlain(node)
         ? String(scalarValue(node))

@@ -29,7 +29,7 @@ interface DeclaredStream {
 
 const PARTITIONS_SETTING = 'spark.sql.shuffle.partitions';
 
-/** Returns the changes of a stream processor. If it is removed, `after` is undefined, and `successor` may replace it. */
+/** Returns the changes of a stream processor. A removed one has no `after`, but may have a `successor`. */
 export function streamChanges(
   before: DeclaredSystem,
   after: DeclaredSystem | undefined,
