@@ -63,8 +63,9 @@ export function describeEngine(
 function checkTypes(path: string, spec: EngineSpec): void {
   const library = definedLibrary();
   const shape = { takes: { spec: 'EngineSpec' }, needs: 1 };
-  if (library)
-    {checkCall(library, { path, type: 'EngineSpec', callee: 'return', method: 'engine', shape, args: [spec] });}
+  if (library) {
+    checkCall(library, { path, type: 'EngineSpec', callee: 'return', method: 'engine', shape, args: [spec] });
+  }
 }
 
 /**
