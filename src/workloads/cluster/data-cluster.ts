@@ -327,9 +327,8 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
     const setupTask = () => resolveSetupTask(this.ownEngineClients?.all ?? []);
     if (base.setupTask) {
       this._addTask(base.setupTask.name, () => setupTask()!);
-    }
-    // An engine without that task may depend on its clients too.
-    else {
+    } else {
+      // An engine without that task may depend on its clients too.
       addValidation(
         this,
         oncePerSynthesis(() => void setupTask()),
