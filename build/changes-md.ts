@@ -64,7 +64,7 @@ KafkaCluster shop/events
   ok      resources.memory.request: 8Gi -> 12Gi  rolling restart of events-broker
   ok      topic audit removed                    the topic and its records stay in Kafka
 
-Rolling restart: StatefulSet shop/events-broker. Apply only while all their pods are Ready. No downtime from the changes that pass. ...
+Rolling restart: StatefulSet shop/events-broker. No downtime from the changes that pass. --all lists the objects.
 `.trim();
 
 export function changesMarkdown(): string {

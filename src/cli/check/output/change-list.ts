@@ -113,7 +113,7 @@ function describeChange({ edits, findings, isDoubtful }: Row, strict: boolean): 
   );
   const status = worstStatus(notices.map((notice) => notice.status));
   const effect = status === 'STOP' ? '' : describeEffects(findings);
-  const fallback = isDoubtful ? 'may cause the effects below' : 'no restart';
+  const fallback = isDoubtful ? 'see below' : 'no restart';
   return {
     status,
     edit: describeEdits(edits),

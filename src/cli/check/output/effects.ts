@@ -126,8 +126,8 @@ function stopsPods({ object: { apiVersion, kind }, path, is, rule, implied }: Re
   );
 }
 
-/** Returns the closing line: what restarts, and whether anything is down meanwhile. */
-export function describeRestarts(findings: readonly ReportedFinding[]): string {
+/** Returns what restarts, and whether anything is down meanwhile. `statuses`: those of the changes. */
+export function describeRestarts(findings: readonly ReportedFinding[], statuses: readonly Status[]): string {
   const [rolling, downtime, held] = ['rolling', 'downtime', 'held'].map((restart) => restartedBy(findings, restart));
   const removed = findings.filter(stopsPods);
   const sentence = (title: string, some: ReportedFinding[]) =>
@@ -138,12 +138,14 @@ export function describeRestarts(findings: readonly ReportedFinding[]): string {
   const doubt = (judged || passing) && ` from the${judged} changes${passing}`;
   const sentences = [
     sentence('Rolling restart', rolling),
-    rolling.some(({ remedy }) => remedy?.includes(UNREADY_POD_RISK)) && 'Apply only while all their pods are Ready.',
+    !statuses.includes('STOP') &&
+      rolling.some(({ remedy }) => remedy?.includes(UNREADY_POD_RISK)) &&
+      'Apply only while all their pods are Ready.',
     sentence('Restart with downtime', downtime),
     sentence('Restart when the hold ends', held),
     sentence('Deleted', removed),
     rolling.length + downtime.length === 0 && `Nothing restarts${held.length > 0 ? ' now' : ''}.`,
-    downtime.length + removed.length === 0 && `No downtime${doubt}.`,
+    downtime.length + removed.length === 0 && statuses.some((status) => status !== 'STOP') && `No downtime${doubt}.`,
   ];
   return sentences.filter(Boolean).join(' ');
 }

@@ -5,7 +5,6 @@
 import { ChangedConstruct, listChanges } from './change-list';
 import { describeRestarts } from './effects';
 import { describeConclusion, describeConclusionOfChanges } from './summary';
-import { formatCount } from '../../../core/guarantees/words';
 import { formatObjectName, PATCHED_ANNOTATION } from '../../../core/manifests/kube-object';
 import { groupByKeys } from '../../../core/manifests/lookups';
 import { Explanation } from '../program/explain';
@@ -53,13 +52,22 @@ export function reportOfProgram(
     ...constructs.flatMap((construct) => construct.changes),
     ...others.map((findings) => ({ status: worstStatus(findings.map((one) => statusOf(one, strict))), editCount: 1 })),
   ];
-  const objectCount = formatCount(objectsOf(verdict.findings).length, 'changed object');
+  const isAllowable = (finding: ReportedFinding) =>
+    statusOf(finding, strict) === 'STOP' && /rule (let )?through/.test(finding.remedy ?? '');
+  const closing = [
+    describeRestarts(
+      verdict.findings,
+      changes.map(({ status }) => status),
+    ),
+    verdict.findings.some(isAllowable) && '--allow lets a rule through.',
+    constructs.length > 0 && '--all lists the objects.',
+  ];
   return {
     verdict,
     conclusion: describeConclusionOfChanges(verdict, changes),
     constructs,
     listed: others.flat().filter((finding) => !unlisted.has(finding)),
     unlisted: others.flat().filter((finding) => unlisted.has(finding)),
-    closing: `${describeRestarts(verdict.findings)}${constructs.length > 0 ? ` --all lists the ${objectCount}.` : ''}`,
+    closing: closing.filter(Boolean).join(' '),
   };
 }

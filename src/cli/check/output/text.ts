@@ -69,9 +69,10 @@ function formatConstruct({ heading, changes }: ChangedConstruct): string {
     0,
   );
   const indent = ' '.repeat(STATUS_WIDTH + 6);
-  const lines = changes.flatMap(({ status, edit, effect, notices }) => {
+  const lines = changes.flatMap(({ status, edit, effect, notices }, row) => {
+    const isRepeated = effect.length > MAX_EDIT_WIDTH && effect === changes[row - 1]?.effect;
     const [first, ...others] = [
-      ...(effect === '' ? [] : [effect]),
+      ...(effect === '' ? [] : [isRepeated ? 'as above' : effect]),
       ...notices.flatMap(({ problem, fix }, i) => {
         const parts = fix === undefined ? [problem] : [problem, `fix: ${fix}`];
         return i === 0 ? parts : `also ${parts.join('; ')}`;

@@ -49,7 +49,11 @@ function describeValues(was: PropValue | undefined, is: PropValue | undefined): 
     const [removed, added] = [itemsOnlyIn(was, is), itemsOnlyIn(is, was)];
     if (removed.length === 0 && added.length > 0) return `with ${formatShortList(added)}`;
     if (added.length === 0 && removed.length > 0) return `without ${formatShortList(removed)}`;
-    if (added.length > 0) return describeValues(removed.join(', '), added.join(', '));
+    if (added.length > 0) {
+      // the value of an option in a command
+      const option = was[was.findIndex((item, i) => item !== is[i]) - 1] ?? '';
+      return `${option.startsWith("'-") ? `${option} ` : ''}${describeValues(removed.join(', '), added.join(', '))}`;
+    }
   }
   const [before, after] = [was, is].map((value) => (value === undefined ? 'not set' : abbreviate(value)));
   if (HASHED_CODE.test(before) && HASHED_CODE.test(after)) return 'changed';

@@ -1,10 +1,13 @@
-import { Chart, JsonPatch, YamlOutputType } from 'cdk8s';
+import { Chart, Duration, JsonPatch, YamlOutputType } from 'cdk8s';
 import { EnvValue } from 'cdk8s-plus-27';
 import { Construct } from 'constructs';
 import { memory, Shop, ShopEdits, ShopFolders, storage } from './shop';
 import { REPORT_EXAMPLE } from '../../../../build/changes-md';
 import {
+  Checkpoints,
   KafkaVersion,
+  PyTorch,
+  TrainingJob,
   ObjectStore,
   OperatorInstall,
   StrimziOperator,
@@ -264,6 +267,22 @@ describe('other edits', () => {
     const text = report(retain('604800000'), retain('86400000'));
     expect(text).toMatch(/older than 1 day \(before: 7 days\) .*\n +fix: write 'retention\.ms': '604800000'/);
     expect(text).not.toContain('To undo');
+    expect(text).toMatch(/^Nothing restarts\. --allow lets a rule through\. --all/m);
+  });
+
+  test('a changed argument is shown with its option', () => {
+    const train = (epochs: string) => ({
+      more: ({ chart }: Shop) =>
+        new TrainingJob(chart, 'train', {
+          framework: PyTorch.distributed({ nodes: 1 }),
+          image: 'registry.example.com/train:1',
+          command: ['torchrun', 'train.py', '--epochs', epochs],
+          run: 'r1',
+          ...memory(8),
+          checkpoints: Checkpoints.claim('runs', { every: Duration.minutes(10), takes: Duration.seconds(20) }),
+        }),
+    });
+    expect(report(train('30'), train('40'))).toContain("command: '--epochs' '30' -> '40'");
   });
 
   test('the values of an installed operator', () => {
@@ -317,5 +336,5 @@ test('each of 300 changed topics has its own line with its own effect', () => {
   const out = report(topics(1), topics(2));
   expect(out).toMatch(/^must not be applied unchanged: 1 of 300 changes needs a fix\n/);
   expect(out).toMatch(/STOP +topic topic-7, partitions: 3 -> 2 +impossible/);
-  expect(out.match(/ok +topic topic-\d+, partitions: 1 -> 2 +records with the same key/g)).toHaveLength(299);
+  expect(out.match(/ok +topic topic-\d+, partitions: 1 -> 2 +(records with the same key|as above)/g)).toHaveLength(299);
 });
