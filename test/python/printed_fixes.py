@@ -77,9 +77,9 @@ def fixes_of(message):
 
 
 def is_code(fix):
-    """Whether a fix is only keyword arguments, without a placeholder."""
+    """Whether a fix is only keyword arguments, without a placeholder or a choice."""
     try:
-        return bool(ast.parse(f"dict({fix})", mode="eval").body.keywords) and not re.search(r"\.\.\.|<[\w ]+>", fix)
+        return bool(ast.parse(f"dict({fix})", mode="eval").body.keywords) and not re.search(r"\.\.\.|<[\w ]+>|\) or ", fix)
     except SyntaxError:
         return False
 
@@ -114,7 +114,7 @@ class Fixes(unittest.TestCase):
                     removed = re.fullmatch(r"remove ([\w.]+)", fix)
                     code = re.sub(r" if you measure .*", "", fix)
                     if not removed and not is_code(code):
-                        self.assertNotRegex(fix, r"^\w+(=|: )")
+                        self.assertNotRegex(fix, r"^\w+: |\b[a-z]+[A-Z]")
                         continue
                     with self.subTest(headline, fix=fix):
                         changed = (lambda _, kept=without(props, removed[1]): kept) if removed else pasted(props, code)  # noqa: B008
@@ -135,7 +135,7 @@ class Fixes(unittest.TestCase):
                     followed += 1
                     with self.subTest(construct.__name__, fix=fix):
                         self.assertEqual(error_of(construct, pasted(valid, fix), False), "")
-            self.assertGreater(followed, 8, construct)
+            self.assertGreater(followed, 5, construct)
 
     def test_the_fix_for_a_wrong_type_in_each_struct_has_the_name_of_its_prop_and_is_python(self):
         structs = [each for each in vars(d).values() if hasattr(each, "__jsii_name_mapping__")]

@@ -114,7 +114,7 @@ function translateToken(shapes: Shapes, open: Bracket[], token: string, before: 
     return `${name.replace(/\w+/g, identifier)}(`;
   }
   const isShorthand = /[{,] $/.test(before) && /^,|^ \}/.test(after) && isInCode && inner.structs !== undefined;
-  if (isShorthand || (token.endsWith(': ') && (isInCode || VALUE.test(after)))) {
+  if (isShorthand || (token.endsWith(': ') && (isInCode || /^ {2}(fix:|or: ) $/.test(before) || VALUE.test(after)))) {
     const types = inner.structs?.flatMap((props) => (Object.hasOwn(props, name) ? [props[name]] : [])) ?? [];
     const value = isShorthand ? snakeCase(name) : '';
     if (!isInCode && types.length === 0) {

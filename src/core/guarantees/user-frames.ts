@@ -17,6 +17,8 @@ export interface UserFrame {
 
 /** jsii's kernel has the frames of the calling language here. build/python-package/_hints.py lets Python send them. */
 const HOST_FRAMES = Symbol.for('jsii.context.hostStackTrace');
+/** During a synthesis, the ten frames of V8's default are all the library's. */
+const MAX_FRAMES = 50;
 const FRAME = /^ +at (?:.*? \((.+):(\d+):\d+\)|(?:async )?(.+):(\d+):\d+)$/gm;
 const NOT_OF_USER = /[\\/](node_modules|site-packages|dist-packages|cdk8s_data)[\\/]/;
 /** A linked library is not in `node_modules`. */
@@ -29,7 +31,11 @@ export function captureStack(): CallStack {
     return { stack: frames.map(([file, line]) => `    at ${file}:${line}:0`).join('\n') };
   }
   const captured = {};
-  if (!process.env.JSII_AGENT) Error.captureStackTrace(captured, captureStack);
+  if (process.env.JSII_AGENT) return captured;
+  const { stackTraceLimit } = Error;
+  Reflect.set(Error, 'stackTraceLimit', MAX_FRAMES);
+  Error.captureStackTrace(captured, captureStack);
+  Reflect.set(Error, 'stackTraceLimit', stackTraceLimit);
   return captured;
 }
 

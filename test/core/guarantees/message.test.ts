@@ -61,6 +61,7 @@ describe('in Python', () => {
       "pods: { addedVolumes: [{ name: 'a', emptyDir: {} }] }",
       "pods={'added_volumes': [{'name': 'a', 'emptyDir': {}}]}",
     ],
+    ['definitionsIn: chart', 'definitions_in=chart'],
     ["max_connections: '100'", "'max_connections': '100'"],
     ['Risk.limitedTo("spec.walStorage")', 'Risk.limited_to("spec.walStorage")'],
     ['remove pods.nodeSelector, and set spec.walStorage', 'remove pods.node_selector, and set spec.walStorage'],

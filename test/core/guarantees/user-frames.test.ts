@@ -81,6 +81,8 @@ test('a warning has the line, and the manifests have none', () => {
 });
 
 test('any other error keeps its stack', () => {
-  const stderr = stderrOf(["new d.DataCluster(chart, 'a', { replicas: 1, engine: { describe: () => undefined } });"]);
+  const stderr = stderrOf([
+    "new d.DataCluster(chart, 'a', { replicas: 1, storage: kafka.storage, engine: { describe: () => undefined } });",
+  ]);
   expect(stderr).toMatch(/TypeError: .*\n {4}at .*lib.bundles/);
 });

@@ -34,6 +34,10 @@ const required = () => ({
 /** Props of a program that runs without type checks. */
 const unchecked = (props: object): any => props;
 
+// Messages for Java name no line, so they can be compared as a whole.
+beforeAll(() => (process.env.JSII_AGENT = 'Java/21'));
+afterAll(() => delete process.env.JSII_AGENT);
+
 let chart: Chart;
 let printed: jest.SpyInstance;
 beforeEach(() => {
@@ -135,7 +139,7 @@ describe('misspelled names', () => {
 
 test('other unknown names are refused with the nearest prop, or with the call that takes them', () => {
   expect(() => new KafkaCluster(chart, 'events', unchecked({ ...required(), team: 'shop', partitions: 12 }))).toThrow(
-    /^orders\/events \(.*\): team: KafkaClusterProps has no such prop, and the nearest name is heap\n {2}fix: remove it\norders\/events \(.*\): partitions: KafkaClusterProps has no such prop\n {2}fix: addTopic\(\.\.\., \{ partitions: 12 \}\)\n {2}or: {2}remove it/,
+    'orders/events: team: KafkaClusterProps has no such prop, and the nearest name is heap\n  fix: remove it\norders/events: partitions: KafkaClusterProps has no such prop\n  fix: addTopic(..., { partitions: 12 })\n  or:  remove it',
   );
   expect(chart.node.children).toEqual([]);
 });
