@@ -35,10 +35,9 @@ export function alternativesInProps(error: RuleError, declaration: Declaration):
   const edits = [...(declaration.props ?? []), zonesEdits(declaration.request), ...objectiveEdits(declaration)]
     .filter(({ rules }) => rules.some(({ id }) => id === rule.id))
     .map((prop) => prop.edits);
-  const inProps = findBestEdits(error, declaration, edits);
   const alternatives = [
     ...(hint === undefined ? (violation.inProps ?? []) : fixesOfHint(hint)),
-    ...inProps,
+    ...findBestEdits(error, declaration, edits),
     ...(violation.inPlatform ?? []),
     ...findWeakerGuarantees(error, declaration),
   ];
@@ -128,7 +127,6 @@ function tryEdits<Request extends CommonRequest>(
 
   const errors = RULES.map((each) => findErrors(each, edited.plan).length);
   const breaksOtherRule = RULES.some((each, index) => errors[index] > 0 && findErrors(each, plan).length === 0);
-  if (breaksOtherRule && edits.some(({ mustBeHarmless }) => mustBeHarmless)) return undefined;
   return {
     fix: allOf(...edits.map((edit) => (typeof edit.fix === 'function' ? edit.fix(edited.request) : edit.fix))),
     breaksOtherRule,

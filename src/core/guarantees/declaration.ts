@@ -30,11 +30,6 @@ export interface CommonRequest {
 export interface Edit<Request> {
   /** The words. A function gets the request after all edits. */
   readonly fix: Fix | ((edited: Request) => Fix);
-  /**
-   * Whether it is offered only if it breaks no other rule, because the fix for that rule could lead back to the error.
-   * @default false
-   */
-  readonly mustBeHarmless?: boolean;
   apply(request: Request): Request;
 }
 

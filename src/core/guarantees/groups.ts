@@ -64,6 +64,15 @@ export function makesLastCheckpoint({ lossOfOne, progress }: GroupPlan): boolean
   );
 }
 
+/** Returns how the pods of each component stop, if its plan says so. */
+export function terminations(plan: WorkloadPlan) {
+  return plan.components.flatMap((component) => {
+    const { name, termination } = component;
+    const makesCheckpoint = groupsOf(plan, component).some(makesLastCheckpoint);
+    return termination ? [{ name, makesCheckpoint, ...termination }] : [];
+  });
+}
+
 /** Returns the groups with several members. Groups that only pause when a member is lost are omitted. */
 export function redundantGroups(plan: WorkloadPlan): GroupPlan[] {
   return plan.groups.filter((group) => !pausesOnPodLoss(group) && countGroupMembers(plan, group) > 1);

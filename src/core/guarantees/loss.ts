@@ -21,7 +21,7 @@ function maxMembersPerDomain(plan: WorkloadPlan, group: GroupPlan, over: Domain)
 }
 
 /** Returns the failure domain that is lost. */
-export function failureDomain(failure: Failure): Domain | undefined {
+function failureDomain(failure: Failure): Domain | undefined {
   switch (failure) {
     case Failure.NODE:
       return Domain.HOST;
@@ -33,15 +33,15 @@ export function failureDomain(failure: Failure): Domain | undefined {
 }
 
 /**
- * Returns how many copies of one piece a failure can destroy in the worst case.
+ * Returns how many copies of one piece the failure in `survives` can destroy in the worst case.
  *
  * It can't be more than the members in the domain. If the system spreads copies over domains, each domain in use holds
  * one copy before any domain holds a second one. The system chooses where the remaining copies go, and may put all of
  * them into one domain (Cassandra counts the repeated racks in total, and not per rack). So the worst case is copies -
  * (domains - 1), and not ceil(copies / domains).
  */
-export function maxCopiesLost(plan: WorkloadPlan, group: GroupPlan, failure: Failure): number {
-  const domain = failureDomain(failure);
+export function maxCopiesLost(plan: WorkloadPlan, group: GroupPlan): number {
+  const domain = failureDomain(plan.guarantees.survives);
   if (domain === undefined) {
     return 0;
   }

@@ -49,12 +49,6 @@ export interface ObjectEdit {
  */
 export function verifyPlan(plan: WorkloadPlan, path: string, options: VerifyOptions = {}): PlanVerification {
   const { rules = RULES, objectEdits = [], unpatched = plan, declaration = declarationOfPlan(unpatched) } = options;
-  const dangling = validateComponentReferences(plan, path);
-  // The rules count the pods of the components that groups and PDBs name, so these names must be correct.
-  if (dangling.length > 0) {
-    return { errors: dangling, warnings: [] };
-  }
-
   const accepted = new Set(plan.acceptedRisks.map((risk) => risk.rule));
   const acceptable: string[] = [...[...rules, ...NAMED_RULES].map((rule) => rule.id), ...DECISION_RISKS];
   const errors = [...accepted]
@@ -126,28 +120,6 @@ function acceptRiskFix({ id }: RuleDefinition, { setting }: RuleViolation): Fix 
 export function formatRuleConstant(id: string): string {
   const known = isNamedRule(id) || RULES.some((rule) => rule.id === id);
   return known ? formatEnumConstant('Rule', id) : `Rule.of('${id}')`;
-}
-
-function validateComponentReferences(plan: WorkloadPlan, path: string): string[] {
-  const names = plan.components.map((component) => component.name);
-  const references = [
-    ...plan.groups.map((group) => ({ what: `group ${group.name}`, components: group.components })),
-    ...plan.pdbs.map((pdb, i) => ({ what: `PDB ${i + 1}`, components: pdb.components })),
-    ...plan.endpoints.map((endpoint) => ({ what: `endpoint ${endpoint.name}`, components: [endpoint.component] })),
-  ];
-  return references.flatMap(({ what, components }) =>
-    components
-      .filter((name) => !names.includes(name))
-      .map((name) =>
-        formatMessage({
-          path,
-          what,
-          got: `component '${name}'`,
-          expected: `one of ${names.join(', ')}`,
-          change: `correct the name, or add the component '${name}' to the plan`,
-        }),
-      ),
-  );
 }
 
 function unknownRiskError(path: string, id: string, known: string[]): string {

@@ -5,7 +5,8 @@ import { RuleDefinition, RuleViolation } from './rules/rule-definition';
 
 /** Returns all violations of a rule, including the accepted ones. */
 export function findViolations(rule: RuleDefinition, plan: WorkloadPlan): RuleViolation[] {
-  return rule.check(planForRule(rule, plan));
+  const checked = planForRule(rule, plan);
+  return rule.appliesTo?.(checked) === false ? [] : rule.checks.flatMap((check) => check(checked));
 }
 
 /** Returns the violations of a rule that are errors. */

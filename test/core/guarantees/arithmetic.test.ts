@@ -2,7 +2,7 @@ import { capped, copies, member, plan, voters, ZONE } from './plans';
 import { evenShare, majorityOf, toleratedFailures } from '../../../src/core/guarantees/arithmetic';
 import { maxCopiesLost } from '../../../src/core/guarantees/loss';
 import { verifyPlan } from '../../../src/core/guarantees/verify';
-import { Domain, Failure, WorkloadPlan } from '../../../src/core/plan';
+import { Domain, WorkloadPlan } from '../../../src/core/plan';
 import { fc } from '../../seeded';
 
 const ZONES = ['a', 'b', 'c', 'd', 'e'];
@@ -117,7 +117,7 @@ test('maxCopiesLost() is never less than the worst result of a simulation of eve
             .flatMap((zones) => (spread ? spreads : anywhere)(pieces, zones))
             .map((c) => Math.max(...c)),
         );
-        const claimed = maxCopiesLost(p, group, Failure.ZONE);
+        const claimed = maxCopiesLost({ ...p, guarantees: { ...p.guarantees, ...ZONE } }, group);
         expect(claimed).toBeGreaterThanOrEqual(worst);
         // The number is exact without spreading, and if each zone has the same number of members.
         if (!spread || cap * z === n) {

@@ -896,10 +896,7 @@ export const CASES: Record<string, Case[]> = {
     {
       when: 'stateless pods store data',
       plan: plan({ components: [stateless({ name: 'node' })] }),
-      says: [
-        "the node pods store data, but Deployment pods can't have persistent volumes",
-        'fix: guarantees: { keepsAcknowledgedWrites: false }',
-      ],
+      says: ['the node pods have no persistent volume', 'fix: guarantees: { keepsAcknowledgedWrites: false }'],
     },
   ],
   'storage/topology': [

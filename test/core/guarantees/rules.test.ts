@@ -6,6 +6,7 @@ import { Rule } from '../../../src/core/guarantees';
 import { NAMED_RULES } from '../../../src/core/guarantees/named-violations';
 import { RULES } from '../../../src/core/guarantees/rules';
 import { formatRuleConstant, verifyPlan } from '../../../src/core/guarantees/verify';
+import { findViolations } from '../../../src/core/guarantees/violations';
 import { orNone } from '../../../src/core/plan/absent';
 
 const FOLDER = join(__dirname, '../../../src/core/guarantees/rules');
@@ -49,7 +50,7 @@ describe.each(RULES.map((rule) => [rule.id, rule] as const))('%s', (id, rule) =>
 
   test('does not depend on the name of a system or a component', () => {
     const code = readFileSync(join(FOLDER, `${id.replace('/', '-')}.ts`), 'utf8').replace(
-      /(proves|source):\s[\s\S]*?,\n {2}check/,
+      /(proves|source):\s[\s\S]*?,\n {2}(appliesTo|checks)/,
       'check',
     );
     expect(code).not.toMatch(/\.system\b|kafka|cassandra|postgres|broker|controller/i);
@@ -57,7 +58,7 @@ describe.each(RULES.map((rule) => [rule.id, rule] as const))('%s', (id, rule) =>
 
   test('can be accepted as a risk', () => {
     const broken = CASES[id].find((c) => c.says)!.plan;
-    const limits = rule.check(broken).flatMap(({ setting }) => setting ?? []);
+    const limits = findViolations(rule, broken).flatMap(({ setting }) => setting ?? []);
     const risk = { rule: id, reason: 'seen by the tests', settings: orNone(limits) };
     const verdict = verifyPlan({ ...broken, acceptedRisks: [risk] }, 'shop/store');
     expect(complaintsOf(id, verdict.errors)).toEqual([]);

@@ -52,7 +52,7 @@ test('a custom rule is checked, named and accepted like any other', () => {
     id: 'shop/two-copies',
     proves: '',
     source: '',
-    check: () => [{ problem: 'there are 3 copies instead of 2', inProps: [fix`remove one`] }],
+    checks: [() => [{ problem: 'there are 3 copies instead of 2', inProps: [fix`remove one`] }]],
   };
   expect(verifyPlan(plan(), 'orders/store', { rules: [own] }).errors).toEqual([
     "orders/store: there are 3 copies instead of 2 [shop/two-copies]\n  fix: remove one\n  or:  acceptedRisks: [Risk.accept(Rule.of('shop/two-copies'), 'why')]",
@@ -62,12 +62,6 @@ test('a custom rule is checked, named and accepted like any other', () => {
       rules: [own],
     }),
   ).toEqual({ errors: [], warnings: [] });
-});
-
-test('a plan with an unknown component in a group is refused before the rules are checked', () => {
-  expect(verifyPlan(plan({ groups: [copies({ components: ['nodes'] })] }), 'orders/store').errors).toEqual([
-    "orders/store: group data: got component 'nodes', expected one of node\n  fix: correct the name\n  or:  add the component 'nodes' to the plan",
-  ]);
 });
 
 test.each([[[]], [['a']]])(

@@ -1,4 +1,4 @@
-import { RuleDefinition } from './rule-definition';
+import { eachGroup, RuleDefinition } from './rule-definition';
 import { LossEffect } from '../../plan';
 import { pausesOnPodLoss } from '../groups';
 import { describeGroupPods } from '../words';
@@ -9,10 +9,12 @@ export const AVAILABILITY_PAUSE: RuleDefinition = {
   source:
     'By definition of the guarantee; seen for example in Flink, Task Failure Recovery: ' +
     'https://nightlies.apache.org/flink/flink-docs-stable/docs/ops/state/task_failure_recovery/ (a lost task restarts its region from the last checkpoint)',
-  check: (plan) =>
-    plan.guarantees.servesDuringMaintenance
-      ? plan.groups.filter(pausesOnPodLoss).map((group) => ({
-          problem: `the work of the ${describeGroupPods(plan, group)} ${group.lossOfOne === LossEffect.START_OVER ? 'restarts from its last checkpoint' : 'pauses'} whenever one pod restarts`,
-        }))
-      : [],
+  appliesTo: ({ guarantees }) => guarantees.servesDuringMaintenance,
+  checks: [
+    eachGroup({
+      isMet: (group) => !pausesOnPodLoss(group),
+      problem: (group, plan) =>
+        `the work of the ${describeGroupPods(plan, group)} ${group.lossOfOne === LossEffect.START_OVER ? 'restarts from its last checkpoint' : 'pauses'} whenever one pod restarts`,
+    }),
+  ],
 };

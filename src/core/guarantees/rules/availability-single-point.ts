@@ -1,8 +1,8 @@
-import { RuleDefinition, RuleViolation } from './rule-definition';
-import { Failure, GroupPlan, Takeover, WorkloadPlan } from '../../plan';
+import { each, RuleDefinition } from './rule-definition';
+import { Failure, Takeover } from '../../plan';
 import { fixesOfHint } from '../fix';
-import { replicatesData, countGroupMembers, pausesOnPodLoss } from '../groups';
-import { formatCount, describeGroupPods } from '../words';
+import { countGroupMembers, pausesOnPodLoss, replicatesData } from '../groups';
+import { describeGroupPods, formatCount } from '../words';
 
 export const AVAILABILITY_SINGLE_POINT: RuleDefinition = {
   id: 'availability/single-point',
@@ -13,34 +13,28 @@ export const AVAILABILITY_SINGLE_POINT: RuleDefinition = {
     'https://kubernetes.io/docs/tasks/run-application/configure-pdb/ (a single instance either tolerates downtime or blocks drains); ' +
     'Kubernetes, Force Delete StatefulSet Pods: https://kubernetes.io/docs/tasks/run-application/force-delete-stateful-set-pod/ ' +
     '(a pod on a lost node is not replaced until someone confirms that the node is gone)',
-  check: (plan) => {
-    if (plan.guarantees.survives === Failure.NONE && !plan.guarantees.servesDuringMaintenance) {
-      return [];
-    }
-    return plan.groups
-      .filter((group) => !pausesOnPodLoss(group))
-      .flatMap((group) => findSinglePointOfFailure(plan, group) ?? []);
-  },
+  appliesTo: ({ guarantees }) => guarantees.survives !== Failure.NONE || guarantees.servesDuringMaintenance,
+  checks: [
+    each(
+      ({ groups }) => groups.filter((group) => !pausesOnPodLoss(group)),
+      {
+        isMet: (group, plan) => countGroupMembers(plan, group) !== 1,
+        problem: (group, plan) =>
+          `there is only 1 ${describeGroupPods(plan, group, 'pod')}, so no other can take over while it is down`,
+        inProps: ({ moreBy }) => fixesOfHint(moreBy),
+      },
+      {
+        isMet: ({ takeover }) => takeover !== Takeover.SAME_POD,
+        problem: (group, plan) =>
+          `none of the ${countGroupMembers(plan, group)} ${describeGroupPods(plan, group)} takes over when another is lost, so the same pod must come back`,
+      },
+      {
+        // With other values of survives, replication/copies and quorum/majority do this calculation.
+        appliesTo: (group, { guarantees }) => guarantees.survives === Failure.NONE && replicatesData(group),
+        isMet: ({ copies, servesWith }) => copies > servesWith,
+        problem: (group, plan) =>
+          `the ${describeGroupPods(plan, group)} keep ${formatCount(group.copies, 'copy', 'copies')} of the data and need ${group.servesWith} to serve, so none of them can restart`,
+      },
+    ),
+  ],
 };
-
-function findSinglePointOfFailure(plan: WorkloadPlan, group: GroupPlan): RuleViolation | undefined {
-  const members = countGroupMembers(plan, group);
-  if (members === 1) {
-    return {
-      problem: `there is only 1 ${describeGroupPods(plan, group, 'pod')}, so no other can take over while it is down`,
-      inProps: fixesOfHint(group.moreBy),
-    };
-  }
-  if (group.takeover === Takeover.SAME_POD) {
-    return {
-      problem: `none of the ${members} ${describeGroupPods(plan, group)} takes over when another is lost, so the same pod must come back`,
-    };
-  }
-  // With other values of survives, replication/copies and quorum/majority do this calculation.
-  if (plan.guarantees.survives === Failure.NONE && replicatesData(group) && group.copies <= group.servesWith) {
-    return {
-      problem: `the ${describeGroupPods(plan, group)} keep ${formatCount(group.copies, 'copy', 'copies')} of the data and need ${group.servesWith} to serve, so none of them can restart`,
-    };
-  }
-  return undefined;
-}

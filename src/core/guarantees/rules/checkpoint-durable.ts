@@ -1,4 +1,4 @@
-import { RuleViolation, RuleDefinition } from './rule-definition';
+import { each, RuleDefinition } from './rule-definition';
 import { Failure, GroupPlan, LossEffect, WorkloadPlan } from '../../plan';
 import { componentsOf, countGroupMembers } from '../groups';
 import { describeGroupPods, suggestState } from '../words';
@@ -12,33 +12,25 @@ export const CHECKPOINT_DURABLE: RuleDefinition = {
     'Flink, Checkpoint Storage: https://nightlies.apache.org/flink/flink-docs-stable/docs/ops/state/checkpoints/ ' +
     '(highly available storage for production setups); TensorFlow, Fault tolerance: ' +
     'https://www.tensorflow.org/tutorials/distribute/multi_worker_with_keras#fault_tolerance',
-  check: (plan) =>
-    plan.groups
-      .filter(({ lossOfOne }) => lossOfOne !== LossEffect.NOTHING)
-      .flatMap((group) => validateCheckpoints(plan, group)),
-};
-
-function validateCheckpoints(plan: WorkloadPlan, group: GroupPlan): RuleViolation[] {
-  const { progress } = group;
-  if (!progress) return [];
-  if (progress.everySeconds === undefined) {
-    if (mayStartOver(plan, group)) return [];
-    return [
+  checks: [
+    each(
+      ({ groups }) => groups.filter(({ lossOfOne, progress }) => lossOfOne !== LossEffect.NOTHING && progress),
       {
-        problem: `the ${describeGroupPods(plan, group)} make no checkpoints, so the loss of one pod discards all work`,
-        inProps: [suggestState(plan.site)],
+        isMet: (group, plan) => group.progress!.everySeconds !== undefined || mayStartOver(plan, group),
+        problem: (group, plan) =>
+          `the ${describeGroupPods(plan, group)} make no checkpoints, so the loss of one pod discards all work`,
+        inProps: (_, { site }) => [suggestState(site)],
       },
-    ];
-  }
-  return progress.keptOutside
-    ? []
-    : [
-        {
-          problem: `the ${describeGroupPods(plan, group)} make a checkpoint every ${progress.everySeconds} s, but store it locally, so it is lost with them`,
-          inProps: [suggestState(plan.site)],
-        },
-      ];
-}
+      {
+        appliesTo: ({ progress }) => progress!.everySeconds !== undefined,
+        isMet: ({ progress }) => progress!.keptOutside,
+        problem: (group, plan) =>
+          `the ${describeGroupPods(plan, group)} make a checkpoint every ${group.progress!.everySeconds} s, but store it locally, so it is lost with them`,
+        inProps: (_, { site }) => [suggestState(site)],
+      },
+    ),
+  ],
+};
 
 /**
  * Whether the work is cheap enough to restart without a checkpoint. The rules for `delivery`, `recoveryPoint` and

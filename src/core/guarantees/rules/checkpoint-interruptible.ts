@@ -1,5 +1,5 @@
-import { RuleViolation, RuleDefinition } from './rule-definition';
-import { ComponentPlan, GroupPlan, LossEffect, SitePlan } from '../../plan';
+import { each, RuleDefinition } from './rule-definition';
+import { GroupPlan, LossEffect, WorkloadPlan } from '../../plan';
 import { fix } from '../fix';
 import { groupsOf, makesLastCheckpoint } from '../groups';
 import { suggestFasterCheckpoint } from '../words';
@@ -18,56 +18,47 @@ export const CHECKPOINT_INTERRUPTIBLE: RuleDefinition = {
     'Azure, Spot VMs: https://learn.microsoft.com/azure/virtual-machines/spot-vms (30 seconds); ' +
     'Google, Spot VMs in GKE: https://cloud.google.com/kubernetes-engine/docs/concepts/spot-vms (15 seconds for pods, ' +
     'unless the node pool is configured otherwise)',
-  check: (plan) =>
-    plan.components
-      .filter(({ interruptible }) => interruptible)
-      .flatMap((component) =>
-        groupsOf(plan, component).flatMap((group) => [
-          ...(losesWorkOnInterruption(group)
+  checks: [
+    each(
+      interruptiblePods,
+      {
+        isMet: ({ group }) => !losesWorkOnInterruption(group),
+        problem: ({ name }) =>
+          `the ${name} pods run on interruptible nodes, but store no checkpoint in an object store or on a shared volume`,
+        inProps: () => [REGULAR_NODES],
+      },
+      {
+        appliesTo: ({ group }) => makesLastCheckpoint(group),
+        isMet: ({ stopSeconds, availableSeconds }) => stopSeconds <= availableSeconds,
+        problem: ({ name, group, stopSeconds, availableSeconds }, { site }) =>
+          `the ${name} pods need ${stopSeconds} s for their last checkpoint, but ` +
+          `${availableSeconds === site.interruptible?.noticeSeconds ? `${site.platform} removes the node` : 'the launcher kills their processes'} ` +
+          `after ${availableSeconds} s, so up to ${group.progress!.everySeconds} s of work are lost each time`,
+        inProps: ({ availableSeconds }) => [suggestFasterCheckpoint(availableSeconds), REGULAR_NODES],
+        inPlatform: ({ stopSeconds, killedAfterSeconds }, { site }) =>
+          site.platform === 'gke' && stopSeconds <= Math.min(killedAfterSeconds, MAX_GKE_NOTICE_SECONDS)
             ? [
-                {
-                  problem: `the ${component.name} pods run on interruptible nodes, but store no checkpoint in an object store or on a shared volume`,
-                  inProps: [REGULAR_NODES],
-                },
+                fix`raise the notice of the node pool, and write spotNotice: Duration.seconds(${stopSeconds}) in the platform`,
               ]
-            : []),
-          ...validateLastCheckpointTime(plan.site, component, group),
-        ]),
-      ),
+            : [],
+      },
+    ),
+  ],
 };
+
+/** Returns the pods on interruptible nodes for each of their groups, with the time that an interruption leaves them. */
+function interruptiblePods(plan: WorkloadPlan) {
+  const { noticeSeconds = Infinity } = plan.site.interruptible ?? {};
+  return plan.components
+    .filter(({ interruptible }) => interruptible)
+    .flatMap((component) => {
+      const { stopSeconds = 0, killedAfterSeconds = Infinity } = component.termination ?? {};
+      const times = { stopSeconds, killedAfterSeconds, availableSeconds: Math.min(noticeSeconds, killedAfterSeconds) };
+      return groupsOf(plan, component).map((group) => ({ name: component.name, group, ...times }));
+    });
+}
 
 function losesWorkOnInterruption({ lossOfOne, progress, holdsState }: GroupPlan): boolean {
   if (lossOfOne === LossEffect.NOTHING) return holdsState;
   return progress !== undefined && !(progress.keptOutside && progress.everySeconds !== undefined);
-}
-
-/**
- * Reports pods that need longer for their last checkpoint than an interruption leaves them. Each removal of a node then
- * costs the work since the previous checkpoint.
- */
-function validateLastCheckpointTime(
-  { platform, interruptible }: SitePlan,
-  { name, termination }: ComponentPlan,
-  group: GroupPlan,
-): RuleViolation[] {
-  const { noticeSeconds = Infinity } = interruptible ?? {};
-  const { stopSeconds = 0, killedAfterSeconds = Infinity } = termination ?? {};
-  const availableSeconds = Math.min(noticeSeconds, killedAfterSeconds);
-  if (stopSeconds <= availableSeconds || !makesLastCheckpoint(group)) return [];
-  const limit =
-    noticeSeconds <= killedAfterSeconds ? `${platform} removes the node` : 'the launcher kills their processes';
-  const mayRaiseNotice = platform === 'gke' && stopSeconds <= Math.min(killedAfterSeconds, MAX_GKE_NOTICE_SECONDS);
-  return [
-    {
-      problem:
-        `the ${name} pods need ${stopSeconds} s for their last checkpoint, but ${limit} after ${availableSeconds} s, ` +
-        `so up to ${group.progress!.everySeconds} s of work are lost each time`,
-      inProps: [suggestFasterCheckpoint(availableSeconds), REGULAR_NODES],
-      inPlatform: mayRaiseNotice
-        ? [
-            fix`raise the notice of the node pool, and write spotNotice: Duration.seconds(${stopSeconds}) in the platform`,
-          ]
-        : [],
-    },
-  ];
 }

@@ -1,4 +1,4 @@
-import { RuleViolation, RuleDefinition } from './rule-definition';
+import { each, wholePlan, RuleDefinition } from './rule-definition';
 import { Delivery, FlowDirection, FlowEnd, FlowPlan, WorkloadPlan } from '../../plan';
 import { allOf, Fix, fix } from '../fix';
 import { durableCheckpoints } from '../groups';
@@ -14,72 +14,89 @@ export const DELIVERY_END_TO_END: RuleDefinition = {
     'https://nightlies.apache.org/flink/flink-docs-stable/docs/connectors/datastream/guarantees/; Flink, Kafka connector, Fault Tolerance: ' +
     'https://nightlies.apache.org/flink/flink-docs-stable/docs/connectors/datastream/kafka/#fault-tolerance (a transaction that times out is lost data, so its timeout must exceed the longest checkpoint and the longest restart; ' +
     'the broker refuses a timeout above transaction.max.timeout.ms)',
-  check: (plan) =>
-    plan.guarantees.delivery === undefined
-      ? []
-      : [
-          validateUpstreams,
-          validateReplayableSources,
-          validateCheckpoints,
-          validateDurableSinks,
-          validateExactlyOnceSinks,
-        ].flatMap((validate) => validate(plan)),
-};
-
-function flowsInDirection(plan: WorkloadPlan, direction: FlowDirection): FlowPlan[] {
-  return (plan.flows ?? []).filter((flow) => flow.direction === direction);
-}
-
-function validateUpstreams(plan: WorkloadPlan): RuleViolation[] {
-  return flowsInDirection(plan, FlowDirection.IN).flatMap(({ name, upstream }) => [
-    ...(upstream?.losesWrites
-      ? [
-          {
-            problem: `a failure of the source ${name} can lose records that ${upstream.name} does not write again`,
-            inProps: [fix`read from a cluster with keepsAcknowledgedWrites: true`],
-          },
-        ]
-      : []),
-    ...(upstream?.repeats && plan.guarantees.delivery === Delivery.EXACTLY_ONCE
-      ? [
-          {
-            problem: `${upstream.name} can write records twice into the source ${name}`,
-            inProps: [fix`remove guarantees.delivery from the workers that write it`],
-          },
-        ]
-      : []),
-  ]);
-}
-
-function validateReplayableSources(plan: WorkloadPlan): RuleViolation[] {
-  return flowsInDirection(plan, FlowDirection.IN)
-    .filter(({ end }) => end !== FlowEnd.REPLAYABLE)
-    .map(({ name }) => ({
-      problem: `the source ${name} can't be read again, so a failure loses the records since the last checkpoint`,
-      inProps: [
+  appliesTo: ({ guarantees }) => guarantees.delivery !== undefined,
+  checks: [
+    each(sources, {
+      isMet: ({ upstream }) => !upstream?.losesWrites,
+      problem: ({ name, upstream }) =>
+        `a failure of the source ${name} can lose records that ${upstream!.name} does not write again`,
+      inProps: () => [fix`read from a cluster with keepsAcknowledgedWrites: true`],
+    }),
+    each(sources, {
+      appliesTo: (_, plan) => isExactlyOnce(plan),
+      isMet: ({ upstream }) => !upstream?.repeats,
+      problem: ({ name, upstream }) => `${upstream!.name} can write records twice into the source ${name}`,
+      inProps: () => [fix`remove guarantees.delivery from the workers that write it`],
+    }),
+    each(sources, {
+      isMet: ({ end }) => end === FlowEnd.REPLAYABLE,
+      problem: ({ name }) =>
+        `the source ${name} can't be read again, so a failure loses the records since the last checkpoint`,
+      inProps: () => [
         fix`read from a topic`,
         fix`write Source.external(..., { replayable: true }) if the source can repeat its records`,
       ],
-    }));
+    }),
+    wholePlan({
+      isMet: (plan) => durableCheckpoints(plan).length > 0,
+      problem: ({ guarantees }) =>
+        `${formatEnumConstant('Delivery', guarantees.delivery!)} needs checkpoints in an object store or on a shared volume, but none are stored there`,
+      inProps: ({ site }) => [suggestState(site)],
+    }),
+    each(sinks, {
+      isMet: ({ losesWrites }) => !losesWrites,
+      problem: ({ name }) =>
+        `a failure of the sink ${name} can lose writes that it has acknowledged, which the processor does not repeat`,
+      inProps: () => [fix`write to a cluster with keepsAcknowledgedWrites: true`],
+    }),
+    wholePlan({
+      appliesTo: isExactlyOnce,
+      isMet: (plan) => sinks(plan).length > 0,
+      problem: () => 'Delivery.EXACTLY_ONCE depends on the sinks, but none are declared',
+      inProps: () => [fix`list all sinks in writes, as Sink.idempotent(...) if repeated writes have no further effect`],
+    }),
+    each<FlowPlan>(
+      (plan) => (isExactlyOnce(plan) ? sinks(plan) : []),
+      {
+        isMet: ({ end }) => end === FlowEnd.TRANSACTIONAL || end === FlowEnd.IDEMPOTENT,
+        problem: ({ name }) =>
+          `the sink ${name} is neither transactional nor idempotent, so records can appear twice after a failure`,
+        inProps: () => [fix`wrap it in Sink.idempotent() if repeated writes have no further effect`],
+      },
+      {
+        isMet: ({ transactionSeconds = 0, longestTransactionSeconds = Infinity }) =>
+          transactionSeconds <= longestTransactionSeconds,
+        problem: (sink) =>
+          `the sink ${sink.name} has a transaction timeout of ${sink.transactionSeconds} s, but allows at most ${sink.longestTransactionSeconds} s`,
+        inProps: suggestTimeouts,
+      },
+      {
+        appliesTo: (_, plan) => durableCheckpoints(plan).length > 0,
+        isMet: ({ transactionSeconds = Infinity }, plan) =>
+          transactionSeconds > maxOpenTransactionSeconds(findSlowestCheckpoints(plan)!),
+        problem: ({ name, transactionSeconds }, plan) =>
+          `the sink ${name} can lose records, because its transactions time out after ${transactionSeconds} s but may be open for ${describeOpenTime(findSlowestCheckpoints(plan)!)}`,
+        inProps: suggestTimeouts,
+      },
+    ),
+  ],
+};
+
+function isExactlyOnce({ guarantees }: WorkloadPlan): boolean {
+  return guarantees.delivery === Delivery.EXACTLY_ONCE;
 }
 
-function validateDurableSinks(plan: WorkloadPlan): RuleViolation[] {
-  return flowsInDirection(plan, FlowDirection.OUT)
-    .filter(({ losesWrites }) => losesWrites)
-    .map(({ name }) => ({
-      problem: `a failure of the sink ${name} can lose writes that it has acknowledged, which the processor does not repeat`,
-      inProps: [fix`write to a cluster with keepsAcknowledgedWrites: true`],
-    }));
+function sources({ flows = [] }: WorkloadPlan): FlowPlan[] {
+  return flows.filter(({ direction }) => direction === FlowDirection.IN);
 }
 
-function validateCheckpoints(plan: WorkloadPlan): RuleViolation[] {
-  if (findSlowestCheckpoints(plan) !== undefined) return [];
-  return [
-    {
-      problem: `${formatEnumConstant('Delivery', plan.guarantees.delivery!)} needs checkpoints in an object store or on a shared volume, but none are stored there`,
-      inProps: [suggestState(plan.site)],
-    },
-  ];
+function sinks({ flows = [] }: WorkloadPlan): FlowPlan[] {
+  return flows.filter(({ direction }) => direction === FlowDirection.OUT);
+}
+
+function describeOpenTime(timing: CheckpointTiming): string {
+  const { every, takes, resumes } = timing;
+  return `${maxOpenTransactionSeconds(timing)} s (${every} s between checkpoints${takes > 0 ? `, ${takes} s for a checkpoint` : ''}${resumes > 0 ? `, ${resumes} s for a restart` : ''})`;
 }
 
 /** The checkpoints that need the longest transactions. */
@@ -114,55 +131,10 @@ function maxOpenTransactionSeconds({ every, takes, resumes }: CheckpointTiming):
   return every + takes + resumes;
 }
 
-function validateExactlyOnceSinks(plan: WorkloadPlan): RuleViolation[] {
-  if (plan.guarantees.delivery !== Delivery.EXACTLY_ONCE) return [];
-  const sinks = flowsInDirection(plan, FlowDirection.OUT);
-  if (sinks.length === 0) {
-    return [
-      {
-        problem: 'Delivery.EXACTLY_ONCE depends on the sinks, but none are declared',
-        inProps: [fix`list all sinks in writes, as Sink.idempotent(...) if repeated writes have no further effect`],
-      },
-    ];
-  }
-  return sinks.flatMap((flow) => validateExactlyOnceSink(flow, findSlowestCheckpoints(plan)));
-}
-
-function validateExactlyOnceSink(flow: FlowPlan, checkpoints: CheckpointTiming | undefined): RuleViolation[] {
-  const { name, end, transactionSeconds, longestTransactionSeconds } = flow;
-  if (end !== FlowEnd.TRANSACTIONAL && end !== FlowEnd.IDEMPOTENT) {
-    return [
-      {
-        problem: `the sink ${name} is neither transactional nor idempotent, so records can appear twice after a failure`,
-        inProps: [fix`wrap it in Sink.idempotent() if repeated writes have no further effect`],
-      },
-    ];
-  }
-  if (transactionSeconds === undefined) return [];
-  if (longestTransactionSeconds !== undefined && transactionSeconds > longestTransactionSeconds) {
-    return [
-      {
-        problem: `the sink ${name} has a transaction timeout of ${transactionSeconds} s, but allows at most ${longestTransactionSeconds} s`,
-        inProps: suggestTimeouts(transactionSeconds, longestTransactionSeconds, checkpoints),
-      },
-    ];
-  }
-  if (checkpoints !== undefined && transactionSeconds <= maxOpenTransactionSeconds(checkpoints)) {
-    const { every, takes, resumes } = checkpoints;
-    return [
-      {
-        problem:
-          `the sink ${name} can lose records, because its transactions time out after ${transactionSeconds} s but may be open for ${maxOpenTransactionSeconds(checkpoints)} s ` +
-          `(${every} s between checkpoints${takes > 0 ? `, ${takes} s for a checkpoint` : ''}${resumes > 0 ? `, ${resumes} s for a restart` : ''})`,
-        inProps: suggestTimeouts(transactionSeconds, longestTransactionSeconds, checkpoints),
-      },
-    ];
-  }
-  return [];
-}
-
 /** Returns the ways to a transaction timeout that covers the checkpoints, and that the sink allows. */
-function suggestTimeouts(timeoutSeconds: number, limitSeconds = Infinity, checkpoints?: CheckpointTiming): Fix[] {
+function suggestTimeouts(sink: FlowPlan, plan: WorkloadPlan): Fix[] {
+  const { transactionSeconds: timeoutSeconds = 0, longestTransactionSeconds: limitSeconds = Infinity } = sink;
+  const checkpoints = findSlowestCheckpoints(plan);
   const neededSeconds = checkpoints === undefined ? 1 : maxOpenTransactionSeconds(checkpoints) + 1;
   const wantedSeconds = timeoutSeconds >= neededSeconds ? timeoutSeconds : Math.ceil(neededSeconds / 60) * 60;
   const setTimeout = (seconds: number) =>

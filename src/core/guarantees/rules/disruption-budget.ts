@@ -1,7 +1,7 @@
-import { RuleViolation, RuleDefinition } from './rule-definition';
+import { eachComponent, each, RuleDefinition } from './rule-definition';
 import { GroupPlan, WorkloadPlan } from '../../plan';
-import { fix, fixesOfHint } from '../fix';
-import { componentsOf, redundantGroups, replicatesData, countGroupMembers } from '../groups';
+import { Fix, fix, fixesOfHint } from '../fix';
+import { componentsOf, countGroupMembers, redundantGroups, replicatesData } from '../groups';
 import { formatCount } from '../words';
 
 export const DISRUPTION_BUDGET: RuleDefinition = {
@@ -14,71 +14,62 @@ export const DISRUPTION_BUDGET: RuleDefinition = {
     '(with maxUnavailable 0 "the drain never completes"); ' +
     'Kubernetes, API-initiated Eviction: https://kubernetes.io/docs/concepts/scheduling-eviction/api-eviction/ ' +
     "(a pod in two PDBs can't be evicted: 500; a pod in none always can)",
-  check: (plan) => [
-    ...validateDrainsComplete(plan),
-    ...(plan.guarantees.servesDuringMaintenance ? [...validatePdbsExist(plan), ...validateEvictionLimits(plan)] : []),
+  checks: [
+    each(({ pdbs }) => pdbs, {
+      isMet: ({ maxUnavailable }) => maxUnavailable >= 1,
+      problem: ({ components, maxUnavailable }) =>
+        `the PodDisruptionBudget (PDB) of the ${components.join(' and ')} pods allows ${maxUnavailable} evictions, so node drains never complete`,
+      inPatch: () => [suggestMaxUnavailable(1)],
+    }),
+    eachComponent(
+      {
+        isMet: ({ name }, plan) => countPdbs(plan, name) <= 1,
+        problem: ({ name }, plan) =>
+          `the ${name} pods are in ${countPdbs(plan, name)} PodDisruptionBudgets (PDBs), so they can't be evicted`,
+      },
+      {
+        appliesTo: ({ name }, plan) => servingGroups(plan).some(({ components }) => components.includes(name)),
+        isMet: ({ name }, plan) => countPdbs(plan, name) > 0,
+        problem: ({ name, replicas }) =>
+          `the ${name} pods have no PodDisruptionBudget (PDB), so drains may evict all ${replicas} pods at once`,
+      },
+    ),
+    each((plan) => servingGroups(plan).map((group) => worstDrain(plan, group)), {
+      // Pods in two PDBs can't be evicted.
+      appliesTo: ({ group }, plan) => group.components.every((name) => countPdbs(plan, name) <= 1),
+      isMet: ({ evicted, spare }) => evicted === 0 || evicted <= spare,
+      problem: ({ group, evicted, total, spare }, plan) =>
+        `drains may evict ${formatCount(evicted, 'pod')} at once (${describePdbs(plan, group)}), ` +
+        `which leaves ${Math.max(0, total - evicted)} of ${total} ${replicatesData(group) ? 'copies' : 'pods'}, but serving needs ${total - spare}`,
+      inProps: ({ group, spare }) => (spare < 1 ? fixesOfHint(group.moreBy) : []),
+      inPatch: ({ group, spare }, plan) =>
+        spare >= 1 && pdbsOfGroup(plan, group).length === 1 ? [suggestMaxUnavailable(spare)] : [],
+    }),
   ],
 };
 
-function pdbsOfComponent(plan: WorkloadPlan, component: string) {
-  return plan.pdbs.filter((pdb) => pdb.components.includes(component));
+/** Returns the groups that must serve during a drain. */
+function servingGroups(plan: WorkloadPlan): GroupPlan[] {
+  return plan.guarantees.servesDuringMaintenance ? redundantGroups(plan) : [];
 }
 
-function validateDrainsComplete(plan: WorkloadPlan): RuleViolation[] {
-  const withoutEvictions = plan.pdbs
-    .filter((pdb) => pdb.maxUnavailable < 1)
-    .map((pdb) => ({
-      problem: `the PodDisruptionBudget (PDB) of the ${pdb.components.join(' and ')} pods allows ${pdb.maxUnavailable} evictions, so node drains never complete`,
-      ...suggestMaxUnavailable(1),
-    }));
-  const inSeveralPdbs = plan.components
-    .filter((c) => pdbsOfComponent(plan, c.name).length > 1)
-    .map((component) => ({
-      problem: `the ${component.name} pods are in ${pdbsOfComponent(plan, component.name).length} PodDisruptionBudgets (PDBs), so they can't be evicted`,
-    }));
-  return [...withoutEvictions, ...inSeveralPdbs];
+function countPdbs({ pdbs }: WorkloadPlan, component: string): number {
+  return pdbs.filter(({ components }) => components.includes(component)).length;
 }
 
-/** Reports components without a PDB: drains may evict all of their pods at once. */
-function validatePdbsExist(plan: WorkloadPlan): RuleViolation[] {
-  const needingPdb = new Set(redundantGroups(plan).flatMap((group) => componentsOf(plan, group)));
-  return [...needingPdb]
-    .filter((component) => pdbsOfComponent(plan, component.name).length === 0)
-    .map((component) => ({
-      problem: `the ${component.name} pods have no PodDisruptionBudget (PDB), so drains may evict all ${component.replicas} pods at once`,
-    }));
+function suggestMaxUnavailable(pods: number): Fix {
+  return fix`set maxUnavailable: ${pods}`;
 }
 
-function validateEvictionLimits(plan: WorkloadPlan): RuleViolation[] {
-  return redundantGroups(plan).flatMap((group) => {
-    // Pods in two PDBs can't be evicted. validateDrainsComplete() reports them.
-    if (group.components.some((name) => pdbsOfComponent(plan, name).length > 1)) {
-      return [];
-    }
-    const allowed = maxConcurrentEvictions(plan, group);
-    const left = totalCopies(plan, group) - Math.min(totalCopies(plan, group), allowed);
-    if (allowed === 0 || left >= copiesNeededToServe(group)) {
-      return [];
-    }
-    return [
-      {
-        problem:
-          `drains may evict ${formatCount(allowed, 'pod')} at once (${describePdbs(plan, group)}), ` +
-          `which leaves ${left} of ${totalCopies(plan, group)} ${replicatesData(group) ? 'copies' : 'pods'}, but serving needs ${copiesNeededToServe(group)}`,
-        ...suggestTighterPdb(plan, group),
-      },
-    ];
-  });
-}
-
-function suggestTighterPdb(plan: WorkloadPlan, group: GroupPlan): Partial<RuleViolation> {
-  const spare = totalCopies(plan, group) - copiesNeededToServe(group);
-  if (spare < 1) return { inProps: fixesOfHint(group.moreBy) };
-  return pdbsOfGroup(plan, group).length > 1 ? {} : suggestMaxUnavailable(spare);
-}
-
-function suggestMaxUnavailable(pods: number): Partial<RuleViolation> {
-  return { inPatch: [fix`set maxUnavailable: ${pods}`] };
+/**
+ * Returns the copies that a group has, can spare, and loses. All drained members may hold copies of the same piece of
+ * data. In groups of interchangeable pods, each pod counts as a copy.
+ */
+function worstDrain(plan: WorkloadPlan, group: GroupPlan) {
+  const [total, needed] = replicatesData(group)
+    ? [group.copies, group.servesWith]
+    : [countGroupMembers(plan, group), 1];
+  return { group, total, spare: total - needed, evicted: maxConcurrentEvictions(plan, group) };
 }
 
 function pdbsOfGroup(plan: WorkloadPlan, group: GroupPlan) {
@@ -96,18 +87,6 @@ function maxConcurrentEvictions(plan: WorkloadPlan, group: GroupPlan): number {
       .reduce((n, c) => n + c.replicas, 0);
     return sum + Math.min(pods, pdb.maxUnavailable);
   }, 0);
-}
-
-/**
- * Returns the number of copies from which evictions are subtracted, because all drained members may hold copies of the
- * same piece of data. In groups of interchangeable pods, each pod counts as a copy.
- */
-function totalCopies(plan: WorkloadPlan, group: GroupPlan): number {
-  return replicatesData(group) ? group.copies : countGroupMembers(plan, group);
-}
-
-function copiesNeededToServe(group: GroupPlan): number {
-  return replicatesData(group) ? group.servesWith : 1;
 }
 
 function describePdbs(plan: WorkloadPlan, group: GroupPlan): string {

@@ -1,4 +1,4 @@
-import { RuleDefinition } from './rule-definition';
+import { eachGroup, RuleDefinition } from './rule-definition';
 import { describeGroupPods } from '../words';
 
 export const ELECTION_CLEAN: RuleDefinition = {
@@ -7,12 +7,13 @@ export const ELECTION_CLEAN: RuleDefinition = {
   source:
     'Kafka, Topic Configs, unclean.leader.election.enable: https://kafka.apache.org/42/configuration/topic-configs/ ' +
     '("doing so may result in data loss"); Raft, section 5.4.1, Election restriction: https://raft.github.io/raft.pdf',
-  check: (plan) =>
-    plan.guarantees.keepsAcknowledgedWrites
-      ? plan.groups
-          .filter((group) => group.holdsState && group.electsStale)
-          .map((group) => ({
-            problem: `the ${describeGroupPods(plan, group)} may elect a leader that lacks acknowledged writes, which are then lost`,
-          }))
-      : [],
+  appliesTo: ({ guarantees }) => guarantees.keepsAcknowledgedWrites,
+  checks: [
+    eachGroup({
+      appliesTo: ({ holdsState }) => holdsState,
+      isMet: ({ electsStale }) => !electsStale,
+      problem: (group, plan) =>
+        `the ${describeGroupPods(plan, group)} may elect a leader that lacks acknowledged writes, which are then lost`,
+    }),
+  ],
 };

@@ -1,5 +1,5 @@
-import { RuleDefinition } from './rule-definition';
-import { isGang, countGroupMembers } from '../groups';
+import { eachGroup, RuleDefinition } from './rule-definition';
+import { countGroupMembers, isGang } from '../groups';
 import { describeGroupPods } from '../words';
 
 export const GANG_ALL_OR_NOTHING: RuleDefinition = {
@@ -9,10 +9,12 @@ export const GANG_ALL_OR_NOTHING: RuleDefinition = {
   source:
     'Kueue, Setup All-or-nothing with ready Pods: https://kueue.sigs.k8s.io/docs/tasks/manage/setup_wait_for_pods_ready/ ' +
     '(two Jobs whose Pods all need to run at once may deadlock on the same resources)',
-  check: (plan) =>
-    plan.groups
-      .filter((group) => isGang(plan, group) && group.gangScheduler === undefined)
-      .map((group) => ({
-        problem: `the ${countGroupMembers(plan, group)} ${describeGroupPods(plan, group)} can only work together, but no queue or scheduler starts all of them or none`,
-      })),
+  checks: [
+    eachGroup({
+      appliesTo: (group, plan) => isGang(plan, group),
+      isMet: ({ gangScheduler }) => gangScheduler !== undefined,
+      problem: (group, plan) =>
+        `the ${countGroupMembers(plan, group)} ${describeGroupPods(plan, group)} can only work together, but no queue or scheduler starts all of them or none`,
+    }),
+  ],
 };

@@ -1,4 +1,4 @@
-import { RuleViolation, RuleDefinition } from './rule-definition';
+import { each, RuleDefinition } from './rule-definition';
 import { ConflictPlan } from '../../plan';
 import { fix } from '../fix';
 
@@ -7,13 +7,36 @@ export const GUARANTEES_CONTRADICTION: RuleDefinition = {
   proves: 'No explicit setting contradicts a guarantee. The library overrides neither: change one of the two.',
   source:
     "By definition: a setting and a guarantee that contradict each other can't both be intended, and only the author knows which one is.",
-  check: (plan) => plan.conflicts.map(conflictFinding),
+  checks: [
+    each(
+      ({ conflicts }): (ConflictPlan & PatchDecision)[] => conflicts,
+      {
+        isMet: ({ got }) => got !== PATCHED,
+        problem: ({ setting, reason = "so the rules can't check the guarantees" }) =>
+          `${setting} is patched, ${reason}`,
+        setting: ({ setting }) => setting,
+      },
+      {
+        // An engine records only the settings that contradict a guarantee.
+        isMet: () => false,
+        problem: ({ setting, got, expected, guarantee }) =>
+          `${setting} is ${got}, but ${NAMED_GUARANTEES.test(guarantee) ? `for ${guarantee} it ` : ''}must be ${expected}`,
+        inProps: ({ setting }) => [
+          fix`correct the setting`,
+          ...(OPTIONAL_SETTINGS.test(setting) ? [fix`remove the setting`] : []),
+        ],
+        setting: ({ setting }) => setting,
+      },
+    ),
+  ],
 };
 
 /** The value that renderers report for a patched field that no rule reads. */
 const PATCHED = 'a patch';
 /** The guarantees that the problem names. A setting can also contradict a prop such as `replicas`. */
 const NAMED_GUARANTEES = /^(survives|keepsAcknowledgedWrites$|servesDuringMaintenance$)/;
+/** Without another prop, such as `deadline` or `guarantees`, its default would contradict the guarantee too. */
+const OPTIONAL_SETTINGS = /config\[|replicationFactor/;
 
 /** The decision of a renderer about a patched field. */
 interface PatchDecision {
@@ -24,16 +47,4 @@ interface PatchDecision {
 /** Returns the conflict of a patched field that no rule reads. */
 export function patchConflict(setting: string, decision: PatchDecision = {}): ConflictPlan {
   return { setting, got: PATCHED, expected: 'the rendered value', guarantee: 'the guarantees', ...decision };
-}
-
-function conflictFinding(conflict: ConflictPlan & PatchDecision): RuleViolation {
-  const { setting, got, expected, guarantee, reason = "so the rules can't check the guarantees" } = conflict;
-  if (got === PATCHED) return { setting, problem: `${setting} is patched, ${reason}` };
-  // Without a prop such as `deadline` or `guarantees`, its default would contradict the guarantee too.
-  const isOptional = /config\[|replicationFactor/.test(setting);
-  return {
-    setting,
-    problem: `${setting} is ${got}, but ${NAMED_GUARANTEES.test(guarantee) ? `for ${guarantee} it ` : ''}must be ${expected}`,
-    inProps: [fix`correct the setting`, ...(isOptional ? [fix`remove the setting`] : [])],
-  };
 }

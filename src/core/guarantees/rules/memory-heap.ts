@@ -1,4 +1,4 @@
-import { RuleDefinition } from './rule-definition';
+import { each, RuleDefinition } from './rule-definition';
 import { ComponentPlan } from '../../plan';
 import { fix } from '../fix';
 import { formatMiBOrGiB } from '../words';
@@ -22,38 +22,30 @@ export const MEMORY_HEAP: RuleDefinition = {
     '("no more than 50% of your total system memory": off-heap buffers and the file system cache need the rest); ' +
     'Eclipse OpenJ9, -XX:+UseContainerSupport: https://eclipse.dev/openj9/docs/xxusecontainersupport (75 % of a container of more than 2 GB); ' +
     'Kubernetes, Volumes, emptyDir: https://kubernetes.io/docs/concepts/storage/volumes/#emptydir (in memory it counts against the limit)',
-  check: (plan) =>
-    plan.components.flatMap((component) => {
-      const { heapBytes, memoryBytes, usesPageCache } = component.resources;
-      if (heapBytes === undefined) {
-        return [];
-      }
-      const inMemory = inMemoryVolumeBytes(component);
-      const maxBytes = memoryBytes * (usesPageCache ? SHARE_WITH_PAGE_CACHE : SHARE_WITHOUT_PAGE_CACHE);
-      if (heapBytes + inMemory <= maxBytes) {
-        return [];
-      }
-      const neededMemory = Math.ceil(
-        (heapBytes + inMemory) / (usesPageCache ? SHARE_WITH_PAGE_CACHE : SHARE_WITHOUT_PAGE_CACHE),
-      );
-      const memoryMiB = Math.ceil(neededMemory / MIB);
-      const heapMiB = Math.floor((maxBytes - inMemory) / MIB);
-      return [
-        {
-          problem:
-            `each ${component.name} pod uses ${formatMiBOrGiB(heapBytes)} of its ${formatMiBOrGiB(memoryBytes)} for the heap` +
-            `${inMemory > 0 ? ` and ${formatMiBOrGiB(inMemory)} for in-memory volumes` : ''}, ` +
-            `but more than ${formatMiBOrGiB(maxBytes)} leaves too little for ${usesPageCache ? 'the page cache' : 'the rest of the process'}`,
-          inProps: [
-            ...(heapMiB > 0 ? [fix`write heap: Size.mebibytes(${heapMiB})`] : []),
-            fix`write memory: { limit: Size.mebibytes(${memoryMiB}) } in the resources`,
-          ],
-          inPatch: [fix`raise the memory to ${memoryMiB} MiB`],
-        },
-      ];
+  checks: [
+    each(({ components }) => components.flatMap((component) => findMemoryUse(component) ?? []), {
+      isMet: ({ heapBytes, volumeBytes, maxBytes }) => heapBytes + volumeBytes <= maxBytes,
+      problem: ({ name, heapBytes, volumeBytes, memoryBytes, maxBytes, usesPageCache }) =>
+        `each ${name} pod uses ${formatMiBOrGiB(heapBytes)} of its ${formatMiBOrGiB(memoryBytes)} for the heap` +
+        `${volumeBytes > 0 ? ` and ${formatMiBOrGiB(volumeBytes)} for in-memory volumes` : ''}, ` +
+        `but more than ${formatMiBOrGiB(maxBytes)} leaves too little for ${usesPageCache ? 'the page cache' : 'the rest of the process'}`,
+      inProps: ({ maxHeapMiB, neededMiB }) => [
+        ...(maxHeapMiB > 0 ? [fix`write heap: Size.mebibytes(${maxHeapMiB})`] : []),
+        fix`write memory: { limit: Size.mebibytes(${neededMiB}) } in the resources`,
+      ],
+      inPatch: ({ neededMiB }) => [fix`raise the memory to ${neededMiB} MiB`],
     }),
+  ],
 };
 
-function inMemoryVolumeBytes(component: ComponentPlan): number {
-  return (component.volumes ?? []).filter((v) => v.inMemory).reduce((sum, v) => sum + (v.bytes ?? 0), 0);
+/** Returns how a pod uses its memory, if it has a managed heap. */
+function findMemoryUse({ name, resources, volumes = [] }: ComponentPlan) {
+  const { heapBytes, memoryBytes, usesPageCache } = resources;
+  if (heapBytes === undefined) return undefined;
+  const share = usesPageCache ? SHARE_WITH_PAGE_CACHE : SHARE_WITHOUT_PAGE_CACHE;
+  const volumeBytes = volumes.filter(({ inMemory }) => inMemory).reduce((sum, { bytes = 0 }) => sum + bytes, 0);
+  const maxBytes = memoryBytes * share;
+  const maxHeapMiB = Math.floor((maxBytes - volumeBytes) / MIB);
+  const neededMiB = Math.ceil((heapBytes + volumeBytes) / share / MIB);
+  return { name, heapBytes, memoryBytes, usesPageCache, volumeBytes, maxBytes, maxHeapMiB, neededMiB };
 }

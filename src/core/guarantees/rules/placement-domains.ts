@@ -1,8 +1,8 @@
-import { RuleViolation, RuleDefinition } from './rule-definition';
-import { ComponentPlan, Domain, Failure, WorkloadPlan } from '../../plan';
+import { each, wholePlan, RuleDefinition } from './rule-definition';
+import { ComponentPlan, Domain, Failure, GroupPlan, WorkloadPlan } from '../../plan';
 import { affinityPermits, findSelectedValues } from '../../plan/node-labels';
 import { fix } from '../fix';
-import { componentsOf, redundantGroups, replicatesData } from '../groups';
+import { redundantGroups, replicatesData } from '../groups';
 import { hardPlacementLimit } from '../loss';
 
 export const PLACEMENT_DOMAINS: RuleDefinition = {
@@ -14,57 +14,77 @@ export const PLACEMENT_DOMAINS: RuleDefinition = {
     'Kubernetes, Pod Topology Spread Constraints: https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/ ' +
     '(skew counts only eligible domains, so on one node all members land together at skew 0; a soft constraint is a preference); ' +
     'Kubernetes, Inter-pod affinity and anti-affinity: https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/',
-  check: (plan) => {
-    const { survives } = plan.guarantees;
-    const findings = [...validatePermittedZones(plan), ...validatePermittedNodes(plan)];
-    if (survives !== Failure.NONE) {
-      for (const { component, maxPerNode } of requiredPlacementLimits(plan)) {
-        findings.push(...validateNodePlacement(component, maxPerNode));
-      }
-    }
-    if (survives === Failure.ZONE) {
-      findings.push(...validateZonePlacement(plan));
-    }
-    return findings;
-  },
+  checks: [
+    each(zoneAffinities, {
+      isMet: ({ excluded }) => excluded.length === 0,
+      problem: ({ name, excluded }, { site }) =>
+        `the ${name} pods are distributed over all ${site.zones.length} zones of the platform, but the node affinity excludes ${excluded.join(', ')}`,
+      inProps: ({ label }) => [fix`remove ${label} from pods.nodeAffinity`],
+    }),
+    each(nodeAffinities, {
+      isMet: ({ replicas, room }) => room >= replicas,
+      problem: ({ name, replicas, nodes, room }) =>
+        `the node affinity permits only ${nodes.join(', ')}, where ${room} of the ${replicas} ${name} pods can be scheduled`,
+      inProps: (_, { site }) => [fix`remove ${site.hostLabel} from pods.nodeAffinity`],
+    }),
+    each(redundantComponents, {
+      appliesTo: (_, { guarantees }) => guarantees.survives !== Failure.NONE,
+      isMet: (component, plan) =>
+        maxPods(component, Domain.HOST) <= (holdsCopies(plan, component) ? 1 : component.replicas - 1),
+      problem: (component) => describeWeakPlacement(component, Domain.HOST),
+    }),
+    wholePlan({
+      appliesTo: ({ guarantees }) => guarantees.survives === Failure.ZONE,
+      isMet: ({ site }) => site.zones.length >= 2,
+      problem: ({ groups, site: { zones } }) =>
+        `survives: Failure.ZONE needs ${groups.some(({ votes }) => votes) ? 'three' : 'two'} zones or more, ` +
+        `but ${zones.length === 0 ? 'the zones of the platform are not declared' : `the platform has only one zone, ${zones[0]}`}`,
+    }),
+    each(
+      (plan) =>
+        plan.guarantees.survives === Failure.ZONE && plan.site.zones.length >= 2 ? redundantComponents(plan) : [],
+      {
+        // For pods with copies, other rules calculate the limit.
+        isMet: (component, plan) =>
+          maxPods(component, Domain.ZONE) <= component.replicas - (holdsCopies(plan, component) ? 0 : 1),
+        problem: (component) => describeWeakPlacement(component, Domain.ZONE),
+      },
+      {
+        appliesTo: ({ pod }, { site }) => pod?.nodeSelector?.[site.zoneLabel] !== undefined,
+        isMet: (component) => maxPods(component, Domain.ZONE) >= component.replicas,
+        problem: (component, { site }) =>
+          `the node selector keeps the ${component.name} pods in the zone ${component.pod!.nodeSelector![site.zoneLabel]}, where only ${maxPods(component, Domain.ZONE)} of the ${component.replicas} can be scheduled`,
+        inProps: (_, { site }) => [fix`remove ${site.zoneLabel} from pods.nodeSelector`],
+      },
+      {
+        isMet: (component, { site }) => maxPods(component, Domain.ZONE) * site.zones.length >= component.replicas,
+        problem: (component, { site: { zones } }) =>
+          `only ${maxPods(component, Domain.ZONE) * zones.length} of the ${component.replicas} ${component.name} pods can be scheduled (${maxPods(component, Domain.ZONE)} in each of ${zones.length} zones)`,
+      },
+    ),
+  ],
 };
 
-interface PlacementLimits {
-  readonly component: ComponentPlan;
-  /**
-   * 1 if each pod holds copies. For interchangeable pods: one less than all, so that they don't all run on one node.
-   */
-  readonly maxPerNode: number;
-  /**
-   * For pods with copies other rules calculate the limit. For interchangeable pods: one less than all, so that they
-   * don't all run in one zone.
-   */
-  readonly maxPerZone: number;
+function maxPods(component: ComponentPlan, domain: Domain): number {
+  return hardPlacementLimit(component, domain) ?? Infinity;
 }
 
-/** Returns the limits for the components of groups that must keep some of their members when the failure happens. */
-function requiredPlacementLimits(plan: WorkloadPlan): PlacementLimits[] {
-  const groups = redundantGroups(plan);
-  return plan.components
-    .filter((component) => component.replicas > 1)
-    .flatMap((component) => {
-      const componentGroups = groups.filter((group) => componentsOf(plan, group).includes(component));
-      if (componentGroups.length === 0) {
-        return [];
-      }
-      const holdsCopies = componentGroups.some(replicatesData);
-      return [
-        {
-          component,
-          maxPerNode: holdsCopies ? 1 : component.replicas - 1,
-          maxPerZone: holdsCopies ? component.replicas : component.replicas - 1,
-        },
-      ];
-    });
+function redundantGroupsOf(plan: WorkloadPlan, { name }: ComponentPlan): GroupPlan[] {
+  return redundantGroups(plan).filter(({ components }) => components.includes(name));
 }
 
-/** The limits per zone, the racks and the other rules all count on each zone of the platform. */
-function validatePermittedZones({ components, site: { zones, zoneLabel } }: WorkloadPlan): RuleViolation[] {
+/** Returns the components that must keep some of their pods when the failure happens. */
+function redundantComponents(plan: WorkloadPlan): ComponentPlan[] {
+  return plan.components.filter((component) => component.replicas > 1 && redundantGroupsOf(plan, component).length > 0);
+}
+
+/** Otherwise its pods are interchangeable, and must only not all run in one domain. */
+function holdsCopies(plan: WorkloadPlan, component: ComponentPlan): boolean {
+  return redundantGroupsOf(plan, component).some(replicatesData);
+}
+
+/** Returns the zones that each label of a node affinity excludes. The limits per zone and the racks count on all. */
+function zoneAffinities({ components, site: { zones, zoneLabel } }: WorkloadPlan) {
   return components
     .filter((component) => hardPlacementLimit(component, Domain.ZONE) !== undefined)
     .flatMap(({ name, pod }) => {
@@ -73,79 +93,21 @@ function validatePermittedZones({ components, site: { zones, zoneLabel } }: Work
         ({ key, values = [] }) =>
           key === zoneLabel || (key.endsWith('/zone') && values.some((value) => zones.includes(value))),
       );
-      return [...new Set(onZones.map(({ key }) => key))].flatMap((label) => {
-        const excluded = zones.filter((zone) => !affinityPermits(pod, label, zone));
-        if (excluded.length === 0) return [];
-        return {
-          problem: `the ${name} pods are distributed over all ${zones.length} zones of the platform, but the node affinity excludes ${excluded.join(', ')}`,
-          inProps: [fix`remove ${label} from pods.nodeAffinity`],
-        };
-      });
+      return [...new Set(onZones.map(({ key }) => key))].map((label) => ({
+        name,
+        label,
+        excluded: zones.filter((zone) => !affinityPermits(pod, label, zone)),
+      }));
     });
 }
 
-function validatePermittedNodes({ components, site: { hostLabel } }: WorkloadPlan): RuleViolation[] {
+/** Returns the components with a node affinity that lists nodes, and how many of their pods fit on these. */
+function nodeAffinities({ components, site: { hostLabel } }: WorkloadPlan) {
   return components.flatMap((component) => {
     const { name, pod, replicas } = component;
     const nodes = findSelectedValues({ nodeAffinity: pod?.nodeAffinity }, hostLabel);
     const perNode = hardPlacementLimit(component, Domain.HOST) ?? replicas;
-    if (!nodes || nodes.length * perNode >= replicas) return [];
-    return {
-      problem: `the node affinity permits only ${nodes.join(', ')}, where ${nodes.length * perNode} of the ${replicas} ${name} pods can be scheduled`,
-      inProps: [fix`remove ${hostLabel} from pods.nodeAffinity`],
-    };
-  });
-}
-
-function validateNodePlacement(component: ComponentPlan, maxPerNode: number): RuleViolation[] {
-  const cap = hardPlacementLimit(component, Domain.HOST);
-  if (cap !== undefined && cap <= maxPerNode) {
-    return [];
-  }
-  return [
-    {
-      problem: describeWeakPlacement(component, Domain.HOST),
-    },
-  ];
-}
-
-function validateZonePlacement(plan: WorkloadPlan): RuleViolation[] {
-  const zoneCount = plan.site.zones.length;
-  if (zoneCount < 2) {
-    return [
-      {
-        problem:
-          `survives: Failure.ZONE needs ${plan.groups.some(({ votes }) => votes) ? 'three' : 'two'} zones or more, ` +
-          `but ${zoneCount === 0 ? 'the zones of the platform are not declared' : `the platform has only one zone, ${plan.site.zones[0]}`}`,
-      },
-    ];
-  }
-  return requiredPlacementLimits(plan).flatMap(({ component, maxPerZone }): RuleViolation[] => {
-    const cap = hardPlacementLimit(component, Domain.ZONE);
-    if (cap === undefined || cap > maxPerZone) {
-      return [
-        {
-          problem: describeWeakPlacement(component, Domain.ZONE),
-        },
-      ];
-    }
-    const pinned = component.pod?.nodeSelector?.[plan.site.zoneLabel];
-    if (pinned !== undefined && cap < component.replicas) {
-      return [
-        {
-          problem: `the node selector keeps the ${component.name} pods in the zone ${pinned}, where only ${cap} of the ${component.replicas} can be scheduled`,
-          inProps: [fix`remove ${plan.site.zoneLabel} from pods.nodeSelector`],
-        },
-      ];
-    }
-    if (cap * zoneCount < component.replicas) {
-      return [
-        {
-          problem: `only ${cap * zoneCount} of the ${component.replicas} ${component.name} pods can be scheduled (${cap} in each of ${zoneCount} zones)`,
-        },
-      ];
-    }
-    return [];
+    return nodes ? [{ name, replicas, nodes, room: nodes.length * perNode }] : [];
   });
 }
 

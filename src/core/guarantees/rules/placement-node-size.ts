@@ -1,7 +1,7 @@
-import { RuleDefinition } from './rule-definition';
-import { NodeSizePlan } from '../../plan';
+import { each, RuleDefinition } from './rule-definition';
+import { ComponentPlan, NodeSizePlan } from '../../plan';
 import { fix } from '../fix';
-import { formatMiBOrGiB, formatCount } from '../words';
+import { formatCount, formatMiBOrGiB } from '../words';
 
 export const PLACEMENT_NODE_SIZE: RuleDefinition = {
   id: 'placement/node-size',
@@ -10,22 +10,22 @@ export const PLACEMENT_NODE_SIZE: RuleDefinition = {
   source:
     'Kubernetes, Resource Management for Pods and Containers, Troubleshooting: ' +
     'https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/ (a pod that is larger than all nodes is never scheduled)',
-  check: ({ components, site: { nodeSizes } }) =>
-    components.flatMap(({ name, resources }) => {
-      const cpuMillis = resources.cpuMillis ?? 0;
-      const memoryBytes = resources.memoryRequestBytes ?? resources.memoryBytes;
-      if (!nodeSizes || nodeSizes.some((node) => cpuMillis <= node.cpuMillis && memoryBytes <= node.memoryBytes)) {
-        return [];
-      }
-      return [
-        {
-          problem: `each ${name} pod requests ${formatCpuAndMemory({ cpuMillis, memoryBytes })}, so it stays pending: the nodes have ${nodeSizes.map(formatCpuAndMemory).join(', or ')}`,
-          inProps: [fix`request less for each ${name} pod`],
-          inPlatform: [fix`add a larger node to nodeSizes of the platform`],
-        },
-      ];
+  appliesTo: ({ site }) => site.nodeSizes !== undefined,
+  checks: [
+    each(({ components }) => components.map(podRequests), {
+      isMet: (pod, { site }) =>
+        site.nodeSizes!.some((node) => pod.cpuMillis <= node.cpuMillis && pod.memoryBytes <= node.memoryBytes),
+      problem: (pod, { site }) =>
+        `each ${pod.name} pod requests ${formatCpuAndMemory(pod)}, so it stays pending: the nodes have ${site.nodeSizes!.map(formatCpuAndMemory).join(', or ')}`,
+      inProps: ({ name }) => [fix`request less for each ${name} pod`],
+      inPlatform: () => [fix`add a larger node to nodeSizes of the platform`],
     }),
+  ],
 };
+
+function podRequests({ name, resources: { cpuMillis = 0, memoryRequestBytes, memoryBytes } }: ComponentPlan) {
+  return { name, cpuMillis, memoryBytes: memoryRequestBytes ?? memoryBytes };
+}
 
 function formatCpuAndMemory({ cpuMillis, memoryBytes }: NodeSizePlan): string {
   return `${formatCount(cpuMillis / 1000, 'core')} and ${formatMiBOrGiB(memoryBytes)}`;

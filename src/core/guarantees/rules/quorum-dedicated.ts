@@ -1,6 +1,6 @@
-import { RuleDefinition } from './rule-definition';
+import { eachComponent, RuleDefinition } from './rule-definition';
 import { Failure } from '../../plan';
-import { componentsOf, groupsOf } from '../groups';
+import { groupsOf } from '../groups';
 
 export const QUORUM_DEDICATED: RuleDefinition = {
   id: 'quorum/dedicated',
@@ -11,18 +11,13 @@ export const QUORUM_DEDICATED: RuleDefinition = {
     'Kafka, KRaft, Process Roles: https://kafka.apache.org/42/operations/kraft/ ' +
     '("Combined mode is not recommended in critical deployment environments"). ' +
     "Groups that vote on each piece of data may share pods, because their systems don't offer separate voters.",
-  check: (plan) =>
-    plan.guarantees.survives === Failure.NONE
-      ? []
-      : plan.groups
-          .filter((group) => group.votes)
-          .flatMap((quorum) =>
-            componentsOf(plan, quorum).flatMap((component) =>
-              groupsOf(plan, component)
-                .filter((other) => other.holdsState && !other.votes)
-                .map(() => ({
-                  problem: `the ${component.name} pods vote in the quorum and also store data, so their load or a full disk can cost the quorum a voter`,
-                })),
-            ),
-          ),
+  appliesTo: ({ guarantees }) => guarantees.survives !== Failure.NONE,
+  checks: [
+    eachComponent({
+      appliesTo: (component, plan) => groupsOf(plan, component).some(({ votes }) => votes),
+      isMet: (component, plan) => groupsOf(plan, component).every(({ votes, holdsState }) => votes || !holdsState),
+      problem: ({ name }) =>
+        `the ${name} pods vote in the quorum and also store data, so their load or a full disk can cost the quorum a voter`,
+    }),
+  ],
 };

@@ -1,10 +1,10 @@
-import { RuleViolation, RuleDefinition } from './rule-definition';
-import { Failure, WorkloadPlan } from '../../plan';
+import { eachGroup, each, RuleDefinition } from './rule-definition';
+import { Failure } from '../../plan';
 import { majorityOf, toleratedFailures } from '../arithmetic';
 import { fixesOfHint } from '../fix';
 import { redundantGroups } from '../groups';
 import { maxCopiesLost } from '../loss';
-import { formatCount, describeLostDomain, describeGroupPods } from '../words';
+import { describeGroupPods, describeLostDomain, formatCount } from '../words';
 
 export const QUORUM_MAJORITY: RuleDefinition = {
   id: 'quorum/majority',
@@ -15,34 +15,24 @@ export const QUORUM_MAJORITY: RuleDefinition = {
     'Raft, section 5: https://raft.github.io/raft.pdf; ' +
     'etcd, FAQ, failure tolerance: https://etcd.io/docs/latest/faq/; ' +
     'Kafka, KRaft, Controllers: https://kafka.apache.org/42/operations/kraft/',
-  check: (plan) => [...validateQuorumIsMajority(plan), ...validateMajoritySurvives(plan)],
-};
-
-function validateQuorumIsMajority(plan: WorkloadPlan): RuleViolation[] {
-  return plan.groups
-    .filter((group) => group.votes && group.servesWith !== majorityOf(group.copies))
-    .map((group) => ({
-      problem:
+  checks: [
+    eachGroup({
+      isMet: ({ votes, servesWith, copies }) => !votes || servesWith === majorityOf(copies),
+      problem: (group, plan) =>
         `the ${describeGroupPods(plan, group)} decide with ${group.servesWith} of ${formatCount(group.copies, 'vote')}, ` +
         `so ${group.servesWith < majorityOf(group.copies) ? 'two halves can decide differently' : 'they tolerate fewer failures than they could'}`,
-    }));
-}
-
-function validateMajoritySurvives(plan: WorkloadPlan): RuleViolation[] {
-  const survives = plan.guarantees.survives;
-  // With fewer than two known zones placement/domains reports the problem.
-  if (survives === Failure.NONE || (survives === Failure.ZONE && plan.site.zones.length < 2)) {
-    return [];
-  }
-  const hasTwoZones = survives === Failure.ZONE && plan.site.zones.length === 2;
-  return redundantGroups(plan)
-    .filter((group) => group.votes)
-    .filter((group) => maxCopiesLost(plan, group, survives) > toleratedFailures(group.copies))
-    .map((group) => ({
-      problem:
-        `the loss of ${describeLostDomain(survives)} may leave ${group.copies - maxCopiesLost(plan, group, survives)} of ${group.copies} voting ${describeGroupPods(plan, group)}, ` +
+    }),
+    each((plan) => redundantGroups(plan).filter(({ votes }) => votes), {
+      // With fewer than two known zones placement/domains reports the problem.
+      appliesTo: (_, { guarantees, site }) => guarantees.survives !== Failure.ZONE || site.zones.length >= 2,
+      isMet: (group, plan) => maxCopiesLost(plan, group) <= toleratedFailures(group.copies),
+      problem: (group, plan) =>
+        `the loss of ${describeLostDomain(plan.guarantees.survives)} may leave ${group.copies - maxCopiesLost(plan, group)} of ${group.copies} voting ${describeGroupPods(plan, group)}, ` +
         `but a majority needs ${majorityOf(group.copies)}` +
-        (hasTwoZones ? ', and one of two zones always holds half of the voters or more' : ''),
-      inProps: fixesOfHint(group.moreBy),
-    }));
-}
+        (plan.guarantees.survives === Failure.ZONE && plan.site.zones.length === 2
+          ? ', and one of two zones always holds half of the voters or more'
+          : ''),
+      inProps: ({ moreBy }) => fixesOfHint(moreBy),
+    }),
+  ],
+};

@@ -1,8 +1,9 @@
-import { RuleViolation, RuleDefinition } from './rule-definition';
-import { BackupPlan, GuaranteeFacts, WorkloadPlan } from '../../plan';
-import { allOf, Fix } from '../fix';
+import { each, RuleDefinition } from './rule-definition';
+import { allOf } from '../fix';
 import { durableCheckpointIntervals } from '../groups';
 import { suggestCheckpointEvery, suggestState, USUAL_CHECKPOINT_SECONDS } from '../words';
+
+const NO_BACKUP = 'that needs a backup or a mirror, which this workload does not have';
 
 export const RECOVERY_PROVIDED: RuleDefinition = {
   id: 'recovery/provided',
@@ -11,71 +12,49 @@ export const RECOVERY_PROVIDED: RuleDefinition = {
   source:
     'By definition: replicas protect from failures, but not from disasters such as a deleted namespace or a wrong write that is replicated to all copies. ' +
     'Those need a backup or a mirror elsewhere.',
-  check: (plan) =>
-    plan.backup
-      ? validateBackupObjectives(plan.guarantees, plan.backup)
-      : [
-          ...validateRecoveryPoint(plan),
-          ...missingBackupFindings('recoveryTime', 'RTO', plan.guarantees.recoveryTimeSeconds),
-        ],
+  checks: [
+    each(
+      ({ guarantees }) => declared(guarantees.recoveryPointSeconds),
+      {
+        isMet: (rpo, { backup }) => !backup || backup.losesSeconds <= rpo,
+        problem: (rpo, { backup }) =>
+          `recoveryPoint (RPO) is ${rpo} s, but a restore can lose the writes of ${backup!.losesSeconds} s`,
+      },
+      {
+        isMet: (_, { backup, groups }) => backup !== undefined || groups.some(({ progress }) => progress),
+        problem: (rpo) => `recoveryPoint (RPO) is ${rpo} s, but ${NO_BACKUP}`,
+      },
+      {
+        appliesTo: (_, { backup }) => !backup,
+        isMet: (_, plan) => durableCheckpointIntervals(plan).length > 0,
+        problem: (rpo) => `recoveryPoint (RPO) is ${rpo} s, but no checkpoints are stored outside of the pods`,
+        // Checkpoints are at least one second apart.
+        inProps: (rpo, { site }) =>
+          rpo > 0 ? [allOf(suggestState(site), suggestCheckpointEvery(Math.min(rpo, USUAL_CHECKPOINT_SECONDS)))] : [],
+      },
+      {
+        appliesTo: (_, { backup }) => !backup,
+        isMet: (rpo, plan) => Math.max(...durableCheckpointIntervals(plan)) <= rpo,
+        problem: (rpo, plan) =>
+          `recoveryPoint (RPO) is ${rpo} s, but checkpoints are made every ${Math.max(...durableCheckpointIntervals(plan))} s`,
+        inProps: (rpo) => (rpo > 0 ? [suggestCheckpointEvery(rpo)] : []),
+      },
+    ),
+    each(
+      ({ guarantees }) => declared(guarantees.recoveryTimeSeconds),
+      {
+        isMet: (_, { backup }) => backup !== undefined,
+        problem: (rto) => `recoveryTime (RTO) is ${rto} s, but ${NO_BACKUP}`,
+      },
+      {
+        isMet: (rto, { backup }) => backup!.restoresSeconds <= rto,
+        problem: (rto, { backup }) =>
+          `recoveryTime (RTO) is ${rto} s, but restoring a full volume takes ${backup!.restoresSeconds} s`,
+      },
+    ),
+  ],
 };
 
-function validateBackupObjectives(
-  { recoveryPointSeconds = Infinity, recoveryTimeSeconds = Infinity }: GuaranteeFacts,
-  backup: BackupPlan,
-): RuleViolation[] {
-  return [
-    ...(backup.losesSeconds <= recoveryPointSeconds
-      ? []
-      : [
-          {
-            problem: `recoveryPoint (RPO) is ${recoveryPointSeconds} s, but a restore can lose the writes of ${backup.losesSeconds} s`,
-          },
-        ]),
-    ...(backup.restoresSeconds <= recoveryTimeSeconds
-      ? []
-      : [
-          {
-            problem: `recoveryTime (RTO) is ${recoveryTimeSeconds} s, but restoring a full volume takes ${backup.restoresSeconds} s`,
-          },
-        ]),
-  ];
-}
-
-function validateRecoveryPoint(plan: WorkloadPlan): RuleViolation[] {
-  const rpoSeconds = plan.guarantees.recoveryPointSeconds;
-  const intervals = durableCheckpointIntervals(plan);
-  if (rpoSeconds === undefined) return [];
-  // Checkpoints are at least one second apart.
-  const ifPossible = (fix: Fix) => (rpoSeconds > 0 ? [fix] : []);
-  if (intervals.length === 0 && plan.groups.some(({ progress }) => progress)) {
-    return [
-      {
-        problem: `recoveryPoint (RPO) is ${rpoSeconds} s, but no checkpoints are stored outside of the pods`,
-        inProps: ifPossible(
-          allOf(suggestState(plan.site), suggestCheckpointEvery(Math.min(rpoSeconds, USUAL_CHECKPOINT_SECONDS))),
-        ),
-      },
-    ];
-  }
-  if (intervals.length === 0) return missingBackupFindings('recoveryPoint', 'RPO', rpoSeconds);
-  const seconds = Math.max(...intervals);
-  return seconds <= rpoSeconds
-    ? []
-    : [
-        {
-          problem: `recoveryPoint (RPO) is ${rpoSeconds} s, but checkpoints are made every ${seconds} s`,
-          inProps: ifPossible(suggestCheckpointEvery(rpoSeconds)),
-        },
-      ];
-}
-
-function missingBackupFindings(guarantee: string, objective: 'RPO' | 'RTO', seconds: number | undefined) {
-  return seconds === undefined
-    ? []
-    : [
-        {
-          problem: `${guarantee} (${objective}) is ${seconds} s, but that needs a backup or a mirror, which this workload does not have`,
-        },
-      ];
+function declared(seconds: number | undefined): number[] {
+  return seconds === undefined ? [] : [seconds];
 }

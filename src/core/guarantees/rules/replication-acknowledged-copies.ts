@@ -1,4 +1,4 @@
-import { RuleDefinition } from './rule-definition';
+import { each, RuleDefinition } from './rule-definition';
 import { fixesOfHint } from '../fix';
 import { maxCopiesLost } from '../loss';
 import { describeGroupPods } from '../words';
@@ -11,32 +11,22 @@ export const REPLICATION_ACKNOWLEDGED_COPIES: RuleDefinition = {
     'Kafka, Design, Replication: https://kafka.apache.org/42/design/design/ ' +
     '("with this ISR model and f+1 replicas, a Kafka topic can tolerate f failures without losing committed messages"); ' +
     'PostgreSQL, Synchronous Replication: https://www.postgresql.org/docs/current/warm-standby.html#SYNCHRONOUS-REPLICATION',
-  check: (plan) =>
-    plan.guarantees.keepsAcknowledgedWrites
-      ? plan.groups.flatMap((group) => {
-          const { acknowledgedBy, copies } = group;
-          if (!group.holdsState || acknowledgedBy === undefined) {
-            return [];
-          }
-          if (acknowledgedBy > copies) {
-            return [
-              {
-                problem: `a write waits for ${acknowledgedBy} copies, but the ${describeGroupPods(plan, group)} keep only ${copies}`,
-              },
-            ];
-          }
-          const lost = maxCopiesLost(plan, group, plan.guarantees.survives);
-          if (acknowledgedBy > lost) {
-            return [];
-          }
-          return [
-            {
-              problem:
-                `a lost ${lost === 0 ? 'pod' : plan.guarantees.survives} can destroy acknowledged writes, ` +
-                `because only ${acknowledgedBy} ${describeGroupPods(plan, group, acknowledgedBy === 1 ? 'pod has' : 'pods have')} them`,
-              inProps: fixesOfHint(group.moreBy),
-            },
-          ];
-        })
-      : [],
+  appliesTo: ({ guarantees }) => guarantees.keepsAcknowledgedWrites,
+  checks: [
+    each(
+      ({ groups }) => groups.filter(({ holdsState, acknowledgedBy }) => holdsState && acknowledgedBy !== undefined),
+      {
+        isMet: ({ acknowledgedBy, copies }) => acknowledgedBy! <= copies,
+        problem: (group, plan) =>
+          `a write waits for ${group.acknowledgedBy} copies, but the ${describeGroupPods(plan, group)} keep only ${group.copies}`,
+      },
+      {
+        isMet: (group, plan) => group.acknowledgedBy! > maxCopiesLost(plan, group),
+        problem: (group, plan) =>
+          `a lost ${maxCopiesLost(plan, group) === 0 ? 'pod' : plan.guarantees.survives} can destroy acknowledged writes, ` +
+          `because only ${group.acknowledgedBy} ${describeGroupPods(plan, group, group.acknowledgedBy === 1 ? 'pod has' : 'pods have')} them`,
+        inProps: ({ moreBy }) => fixesOfHint(moreBy),
+      },
+    ),
+  ],
 };

@@ -1,9 +1,8 @@
-import { RuleDefinition } from './rule-definition';
-import { GroupPlan, WorkloadPlan } from '../../plan';
+import { eachGroup, each, RuleDefinition } from './rule-definition';
 import { fixesOfHint } from '../fix';
-import { redundantGroups, replicatesData, countGroupMembers } from '../groups';
+import { countGroupMembers, redundantGroups, replicatesData } from '../groups';
 import { maxCopiesLost } from '../loss';
-import { formatCount, describeLostDomain, describeGroupPods } from '../words';
+import { describeGroupPods, describeLostDomain, formatCount } from '../words';
 
 export const REPLICATION_COPIES: RuleDefinition = {
   id: 'replication/copies',
@@ -13,33 +12,19 @@ export const REPLICATION_COPIES: RuleDefinition = {
     'Kafka, Design, Replication: https://kafka.apache.org/42/design/design/ (of n copies, n - min.insync.replicas may be lost and writes go on); ' +
     'Cassandra, NetworkTopologyStrategy.java: https://github.com/apache/cassandra/blob/trunk/src/java/org/apache/cassandra/locator/NetworkTopologyStrategy.java ' +
     '(with fewer racks than copies "the difference is to be filled by the first encountered nodes")',
-  check: (plan) => [...validateMemberCount(plan), ...validateRemainingCopies(plan)],
+  checks: [
+    eachGroup({
+      isMet: (group, plan) => group.copies <= countGroupMembers(plan, group),
+      problem: (group, plan) =>
+        `${group.copies} copies of the data need ${group.copies} ${describeGroupPods(plan, group)}, not ${countGroupMembers(plan, group)}`,
+      inProps: ({ moreBy }) => fixesOfHint(moreBy),
+    }),
+    each(redundantGroups, {
+      appliesTo: (group) => replicatesData(group) && !group.votes,
+      isMet: (group, plan) => group.copies - maxCopiesLost(plan, group) >= group.servesWith,
+      problem: (group, plan) =>
+        `the loss of ${describeLostDomain(plan.guarantees.survives)} may leave ${group.copies - maxCopiesLost(plan, group)} of ${formatCount(group.copies, 'copy', 'copies')} of the data, ` +
+        `but the ${describeGroupPods(plan, group)} need ${group.servesWith} to serve`,
+    }),
+  ],
 };
-
-function validateMemberCount(plan: WorkloadPlan) {
-  return plan.groups
-    .filter((group) => group.copies > countGroupMembers(plan, group))
-    .map((group) => ({
-      problem: `${group.copies} copies of the data need ${group.copies} ${describeGroupPods(plan, group)}, not ${countGroupMembers(plan, group)}`,
-      inProps: fixesOfHint(group.moreBy),
-    }));
-}
-
-function validateRemainingCopies(plan: WorkloadPlan) {
-  const survives = plan.guarantees.survives;
-  return redundantGroups(plan)
-    .filter((group) => replicatesData(group) && !group.votes)
-    .filter((group) => copiesAfterFailure(plan, group) < group.servesWith)
-    .map((group) => {
-      const lost = maxCopiesLost(plan, group, survives);
-      return {
-        problem:
-          `the loss of ${describeLostDomain(survives)} may leave ${group.copies - lost} of ${formatCount(group.copies, 'copy', 'copies')} of the data, ` +
-          `but the ${describeGroupPods(plan, group)} need ${group.servesWith} to serve`,
-      };
-    });
-}
-
-function copiesAfterFailure(plan: WorkloadPlan, group: GroupPlan): number {
-  return group.copies - maxCopiesLost(plan, group, plan.guarantees.survives);
-}

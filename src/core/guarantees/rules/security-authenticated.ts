@@ -1,5 +1,5 @@
-import { RuleViolation, RuleDefinition } from './rule-definition';
-import { Credentials, EndpointPlan, WorkloadPlan } from '../../plan';
+import { each, wholePlan, RuleDefinition } from './rule-definition';
+import { Credentials, WorkloadPlan } from '../../plan';
 import { fix } from '../fix';
 import { clientFacingEndpoints } from '../groups';
 
@@ -11,25 +11,29 @@ export const SECURITY_AUTHENTICATED: RuleDefinition = {
     'Kafka, Security Overview: https://kafka.apache.org/42/security/security-overview/; ' +
     'Kubernetes, Network Policies, "What you can\'t do with network policies": ' +
     'https://kubernetes.io/docs/concepts/services-networking/network-policies/ (they work on addresses and ports)',
-  check: (plan) => [...clientFacingEndpoints(plan).flatMap(validateEndpoint), ...validateExistingServer(plan)],
+  checks: [
+    each(
+      clientFacingEndpoints,
+      {
+        isMet: ({ credentials }) => credentials !== Credentials.NONE,
+        problem: ({ name }) => `the endpoint '${name}' accepts clients without credentials`,
+      },
+      {
+        isMet: ({ passwordOnly }) => !passwordOnly,
+        problem: ({ name }) =>
+          `clients of the endpoint '${name}' that send no user name have all permissions of the administrator`,
+        inProps: () => [fix`remove acceptsPasswordOnly`],
+      },
+    ),
+    wholePlan({
+      appliesTo: ({ existing }) => existing !== undefined && !existing.hasOtherLogins,
+      isMet: (plan) => !findAnonymousUser(plan),
+      problem: (plan) => `the user '${findAnonymousUser(plan)!.name}' connects to the server without credentials`,
+      inProps: () => [fix`write login: { secret: Secret.fromSecretName(chart, 'login', 'login') }`],
+    }),
+  ],
 };
 
-function validateEndpoint({ name, credentials, passwordOnly }: EndpointPlan): RuleViolation[] {
-  if (credentials === Credentials.NONE) {
-    return [
-      {
-        problem: `the endpoint '${name}' accepts clients without credentials`,
-      },
-    ];
-  }
-  const problem = `clients of the endpoint '${name}' that send no user name have all permissions of the administrator`;
-  return passwordOnly ? [{ problem, inProps: [fix`remove acceptsPasswordOnly`] }] : [];
-}
-
-function validateExistingServer({ existing, principals = [] }: WorkloadPlan): RuleViolation[] {
-  if (existing === undefined || existing.hasOtherLogins) return [];
-  const anonymous = principals.find(({ credentials }) => credentials === Credentials.NONE);
-  if (anonymous === undefined) return [];
-  const inProps = [fix`write login: { secret: Secret.fromSecretName(chart, 'login', 'login') }`];
-  return [{ problem: `the user '${anonymous.name}' connects to the server without credentials`, inProps }];
+function findAnonymousUser({ principals = [] }: WorkloadPlan) {
+  return principals.find(({ credentials }) => credentials === Credentials.NONE);
 }

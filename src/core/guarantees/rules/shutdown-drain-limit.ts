@@ -1,6 +1,6 @@
-import { RuleDefinition } from './rule-definition';
+import { each, RuleDefinition } from './rule-definition';
 import { fix } from '../fix';
-import { groupsOf, makesLastCheckpoint } from '../groups';
+import { terminations } from '../groups';
 import { suggestFasterCheckpoint, suggestGracePeriod } from '../words';
 
 export const SHUTDOWN_DRAIN_LIMIT: RuleDefinition = {
@@ -11,36 +11,26 @@ export const SHUTDOWN_DRAIN_LIMIT: RuleDefinition = {
   source:
     'Cluster Autoscaler, FAQ, --max-graceful-termination-sec: https://github.com/kubernetes/autoscaler/blob/master/cluster-autoscaler/FAQ.md ' +
     '(600 s by default); seen in https://github.com/kubernetes/kubernetes/issues/94435',
-  check: (plan) => {
-    const limit = plan.site.drainSeconds;
-    if (limit === undefined) {
-      return [];
-    }
-    const longestGrace = Math.max(...plan.components.map(({ termination }) => termination?.gracePeriodSeconds ?? 0));
-    return plan.components.flatMap((component) => {
-      const grace = component.termination?.gracePeriodSeconds;
-      if (grace === undefined || grace <= limit) {
-        return [];
-      }
-      const checkpointsOnStop = groupsOf(plan, component).some(makesLastCheckpoint);
-      if (!checkpointsOnStop && !plan.guarantees.servesDuringMaintenance) {
-        return [];
-      }
-      const { preStopSeconds, stopSeconds } = component.termination!;
-      const shorterGrace = preStopSeconds + stopSeconds <= limit ? [suggestGracePeriod(limit)] : [];
-      const checkpointSeconds = stopSeconds - (grace - limit);
-      return [
-        {
-          problem:
-            `the ${component.name} pods have a grace period of ${grace} s${checkpointsOnStop ? ` (${stopSeconds} s for their last checkpoint)` : ''}, ` +
-            `but a node drain on ${plan.site.platform} waits only ${limit} s`,
-          inProps: checkpointsOnStop && checkpointSeconds >= 1 ? [suggestFasterCheckpoint(checkpointSeconds)] : [],
-          inPatch: shorterGrace,
-          inPlatform: [
-            fix`raise the limit in the cluster, and write drainLimit: Duration.seconds(${longestGrace}) in the platform`,
-          ],
-        },
-      ];
-    });
-  },
+  appliesTo: ({ site }) => site.drainSeconds !== undefined,
+  checks: [
+    each(terminations, {
+      appliesTo: ({ makesCheckpoint }, { guarantees }) => makesCheckpoint || guarantees.servesDuringMaintenance,
+      isMet: ({ gracePeriodSeconds }, { site }) => gracePeriodSeconds <= site.drainSeconds!,
+      problem: ({ name, gracePeriodSeconds, stopSeconds, makesCheckpoint }, { site }) =>
+        `the ${name} pods have a grace period of ${gracePeriodSeconds} s${makesCheckpoint ? ` (${stopSeconds} s for their last checkpoint)` : ''}, ` +
+        `but a node drain on ${site.platform} waits only ${site.drainSeconds} s`,
+      inProps: ({ gracePeriodSeconds, stopSeconds, makesCheckpoint }, { site }) => {
+        const seconds = stopSeconds - (gracePeriodSeconds - site.drainSeconds!);
+        return makesCheckpoint && seconds >= 1 ? [suggestFasterCheckpoint(seconds)] : [];
+      },
+      inPatch: ({ preStopSeconds, stopSeconds }, { site }) =>
+        preStopSeconds + stopSeconds <= site.drainSeconds! ? [suggestGracePeriod(site.drainSeconds!)] : [],
+      inPlatform: (_, plan) => {
+        const longest = Math.max(...terminations(plan).map(({ gracePeriodSeconds }) => gracePeriodSeconds));
+        return [
+          fix`raise the limit in the cluster, and write drainLimit: Duration.seconds(${longest}) in the platform`,
+        ];
+      },
+    }),
+  ],
 };

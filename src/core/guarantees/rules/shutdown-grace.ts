@@ -1,4 +1,5 @@
-import { RuleDefinition } from './rule-definition';
+import { each, RuleDefinition } from './rule-definition';
+import { terminations } from '../groups';
 import { suggestGracePeriod } from '../words';
 
 export const SHUTDOWN_GRACE: RuleDefinition = {
@@ -7,20 +8,13 @@ export const SHUTDOWN_GRACE: RuleDefinition = {
   source:
     'Kubernetes, Pod Lifecycle, Termination of Pods: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#pod-termination ' +
     '(the preStop hook runs within the grace period)',
-  check: (plan) =>
-    plan.components.flatMap((component) => {
-      if (!component.termination) {
-        return [];
-      }
-      const { preStopSeconds, stopSeconds, gracePeriodSeconds } = component.termination;
-      if (gracePeriodSeconds >= preStopSeconds + stopSeconds) {
-        return [];
-      }
-      return [
-        {
-          problem: `the ${component.name} pods have a grace period of ${gracePeriodSeconds} s, but need ${preStopSeconds} s for the preStop hook and ${stopSeconds} s for the shutdown`,
-          inPatch: [suggestGracePeriod(preStopSeconds + stopSeconds)],
-        },
-      ];
+  checks: [
+    each(terminations, {
+      isMet: ({ gracePeriodSeconds, preStopSeconds, stopSeconds }) =>
+        gracePeriodSeconds >= preStopSeconds + stopSeconds,
+      problem: ({ name, gracePeriodSeconds, preStopSeconds, stopSeconds }) =>
+        `the ${name} pods have a grace period of ${gracePeriodSeconds} s, but need ${preStopSeconds} s for the preStop hook and ${stopSeconds} s for the shutdown`,
+      inPatch: ({ preStopSeconds, stopSeconds }) => [suggestGracePeriod(preStopSeconds + stopSeconds)],
     }),
+  ],
 };

@@ -1,6 +1,6 @@
-import { RuleViolation, RuleDefinition } from './rule-definition';
-import { ComponentKind, ComponentPlan } from '../../plan';
-import { groupsOf } from '../groups';
+import { each, RuleDefinition } from './rule-definition';
+import { WorkloadPlan } from '../../plan';
+import { holdsData } from '../groups';
 
 export const STORAGE_DURABLE: RuleDefinition = {
   id: 'storage/durable',
@@ -10,31 +10,22 @@ export const STORAGE_DURABLE: RuleDefinition = {
     'Kubernetes, Volumes, emptyDir: https://kubernetes.io/docs/concepts/storage/volumes/#emptydir (removed with its pod); ' +
     'Kubernetes, StatefulSets, PersistentVolumeClaim retention: ' +
     'https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#persistentvolumeclaim-retention',
-  check: (plan) =>
-    plan.guarantees.keepsAcknowledgedWrites
-      ? plan.components.filter((c) => groupsOf(plan, c).some((group) => group.holdsState)).flatMap(validateVolumes)
-      : [],
+  appliesTo: ({ guarantees }) => guarantees.keepsAcknowledgedWrites,
+  checks: [
+    each(volumesOfData, {
+      isMet: ({ volumes }) => volumes.length > 0,
+      problem: ({ name }) => `the ${name} pods have no persistent volume, so their data is lost with them`,
+    }),
+    each((plan) => volumesOfData(plan).flatMap(({ name, volumes }) => volumes.map((volume) => ({ name, volume }))), {
+      isMet: ({ volume }) => volume.retain !== false,
+      problem: ({ name, volume }) => `the volume '${volume.name}' of the ${name} pods is deleted when they are removed`,
+    }),
+  ],
 };
 
-function validateVolumes(component: ComponentPlan): RuleViolation[] {
-  if (component.kind !== ComponentKind.STATEFUL_SET) {
-    return [
-      {
-        problem: `the ${component.name} pods store data, but ${component.kind} pods can't have persistent volumes`,
-      },
-    ];
-  }
-  const durable = (component.volumes ?? []).filter((volume) => volume.persistent);
-  if (durable.length === 0) {
-    return [
-      {
-        problem: `the ${component.name} pods have no persistent volume, so their data is lost with them`,
-      },
-    ];
-  }
-  return durable
-    .filter((volume) => volume.retain === false)
-    .map((volume) => ({
-      problem: `the volume '${volume.name}' of the ${component.name} pods is deleted when they are removed`,
-    }));
+/** Returns the persistent volumes of each component that holds data. */
+function volumesOfData(plan: WorkloadPlan) {
+  return plan.components
+    .filter((component) => holdsData(plan, component))
+    .map(({ name, volumes = [] }) => ({ name, volumes: volumes.filter(({ persistent }) => persistent) }));
 }

@@ -1,4 +1,4 @@
-import { RuleDefinition } from './rule-definition';
+import { each, RuleDefinition } from './rule-definition';
 import { Domain, Failure } from '../../plan';
 import { fix } from '../fix';
 import { hardPlacementLimit } from '../loss';
@@ -10,19 +10,16 @@ export const STORAGE_TOPOLOGY: RuleDefinition = {
   source:
     'Kubernetes, Storage Classes, Volume binding mode: https://kubernetes.io/docs/concepts/storage/storage-classes/#volume-binding-mode ' +
     '(with immediate binding, "unschedulable Pods")',
-  check: (plan) =>
-    plan.site.volumesFollowPods
-      ? []
-      : plan.components
-          .filter((component) => (component.volumes ?? []).some((volume) => volume.persistent))
-          .filter(
-            (component) =>
-              plan.guarantees.survives === Failure.ZONE || hardPlacementLimit(component, Domain.ZONE) !== undefined,
-          )
-          .map((component) => ({
-            problem: `the volumes of the ${component.name} pods are created before the pods are scheduled, so they may be in the wrong zone`,
-            inPlatform: [
-              fix`use a storage class with volumeBindingMode: WaitForFirstConsumer, and write volumesFollowPods: true on the platform`,
-            ],
-          })),
+  checks: [
+    each(({ components }) => components.filter(({ volumes = [] }) => volumes.some(({ persistent }) => persistent)), {
+      appliesTo: (component, { guarantees }) =>
+        guarantees.survives === Failure.ZONE || hardPlacementLimit(component, Domain.ZONE) !== undefined,
+      isMet: (_, { site }) => site.volumesFollowPods,
+      problem: ({ name }) =>
+        `the volumes of the ${name} pods are created before the pods are scheduled, so they may be in the wrong zone`,
+      inPlatform: () => [
+        fix`use a storage class with volumeBindingMode: WaitForFirstConsumer, and write volumesFollowPods: true on the platform`,
+      ],
+    }),
+  ],
 };
