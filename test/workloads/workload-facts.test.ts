@@ -68,7 +68,6 @@ test('storage is persistent only if all servers with data have a persistent volu
   const clusters = [kafka(persistent), VALKEY.create(shopChart()), CLOUD_NATIVE_PG.create(shopChart())];
   expect(clusters.map((cluster) => WorkloadFacts.of(cluster).hasPersistentStorage)).toEqual([true, true, true]);
   expect(WorkloadFacts.of(kafka(DataStorage.ephemeral(Size.gibibytes(5)))).hasPersistentStorage).toBe(false);
-  expect(WorkloadFacts.allIn(appsOf('managed')[0]).filter((facts) => facts.hasPersistentStorage)).toEqual([]);
 });
 
 test("Cassandra's keyspaces are its databases", () => {
@@ -86,6 +85,7 @@ test('Valkey has its users', () => {
 test('existing servers have their contents, but no version', () => {
   const existing = WorkloadFacts.allIn(appsOf('managed')[0]).filter(({ isExisting }) => isExisting);
   expect(existing.map(({ version }) => version)).toEqual([undefined, undefined, undefined]);
+  expect(existing.some(({ hasPersistentStorage }) => hasPersistentStorage)).toBe(false);
   for (const contents of ['databases', 'topics', 'users'] as const) {
     expect(existing.some((facts) => facts[contents].length > 0)).toBe(true);
   }

@@ -8,8 +8,6 @@ export enum EndpointRole {
   ANY = 'any',
   /** The member that accepts writes. */
   PRIMARY = 'primary',
-  /** The members that replicate from the primary. */
-  STANDBY = 'standby',
   /** Each member, at a separate address. */
   EACH = 'each',
 }
@@ -20,13 +18,8 @@ export enum EndpointRole {
 export enum MemberSelection {
   /** All ready pods have the role. */
   ALL = 'all',
-  /**
-   * By ordinal: the primary is the first pod, and standbys are all others. With the role EACH, each pod is selected by
-   * its own ordinal.
-   */
+  /** By ordinal: the primary is the first pod. With the role EACH, each pod is selected by its own ordinal. */
   ORDINAL = 'ordinal',
-  /** By a pod label, which the component that runs the election maintains. */
-  LABEL = 'label',
 }
 
 /**
@@ -66,11 +59,6 @@ export interface EndpointPlan {
   readonly role: EndpointRole;
   /** How these members are selected. */
   readonly selectedBy: MemberSelection;
-  /**
-   * The label and its value that select the pods. Only with `selectedBy: LABEL`.
-   * @default - none
-   */
-  readonly label?: Record<string, string>;
   /** Whether the connection is encrypted. */
   readonly encrypted: boolean;
   /** How clients authenticate. */

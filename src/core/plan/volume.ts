@@ -148,12 +148,6 @@ export interface FilePlan {
    * @default true
    */
   readonly rolls?: boolean;
-  /**
-   * Whether running pods see changes of the file in `<runPath>/live`, usually within two minutes. A change then
-   * restarts no pod. Components only, and not for Jobs.
-   * @default false
-   */
-  readonly live?: boolean;
 }
 
 /**

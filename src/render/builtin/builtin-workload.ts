@@ -1,4 +1,5 @@
 import { Construct } from 'constructs';
+import { checkBuiltinPlan } from './plan-check';
 import { withFlavors } from '../queue-flavors';
 import { Rendering } from '../renderer';
 import {
@@ -11,7 +12,7 @@ import { drainGuard } from './admission-policies/drain-guard';
 import { rolloutGuard } from './admission-policies/rollout-guard';
 import { scaleInGuard } from './admission-policies/scale-in-guard';
 import { deployment } from './controllers/deployment';
-import { checkPdbs, podDisruptionBudget } from './controllers/pod-disruption-budget';
+import { podDisruptionBudget } from './controllers/pod-disruption-budget';
 import { statefulSet } from './controllers/stateful-set';
 import { initStepRoles } from './init-containers/init-step';
 import { needsBootstrapDecision, hasFiles, readsZoneFromNode } from './init-containers/prepare-container';
@@ -21,7 +22,6 @@ import { componentJob } from './jobs/job';
 import { jobWithStarter } from './jobs/starter-job';
 import { Manifest } from './manifest';
 import { monitoringObjects } from './monitoring/monitoring';
-import { checkPlanNames } from './names';
 import { componentEgressSource, egressPolicy } from './networking/egress/policy';
 import { exposedServices } from './networking/exposed-service';
 import { networkPolicy } from './networking/network-policy';
@@ -37,7 +37,6 @@ import { RenderedObjects } from './rendered-objects';
 import { TaskJobs } from './tasks/task-jobs';
 import { configMap } from './volumes/config-map';
 import { sharedClaims } from './volumes/persistent-volume-claim';
-import { refuse } from '../../core/guarantees/message';
 import type * as k8s from '../../core/manifests/k8s';
 import { asItems } from '../../core/manifests/value';
 import { PlannedObject } from '../../core/manifests/write/planned-object';
@@ -63,21 +62,18 @@ export class BuiltinWorkload implements Rendering {
     this.podsPlan = plan;
     this.path = scope.node.path;
     this.jobs = new TaskJobs(this.path, plan, this.rendered);
-    checkPlanNames(this.path, plan);
-    checkPdbs(this.path, plan);
+    checkBuiltinPlan(this.path, plan);
     this.addAll(sharedClaims(plan));
     // first, because the pods of all components mount the common ConfigMap
     for (const component of plan.components.filter(({ name }) => name === plan.commonFiles)) {
       this.addConfigMap(component);
     }
     for (const component of plan.components) this.addComponent(withLaunchedPods(this.path, plan, component));
-    for (const pdb of plan.pdbs) this.add(podDisruptionBudget(this.path, plan, pdb));
+    for (const pdb of plan.pdbs) this.add(podDisruptionBudget(plan, pdb));
     this.addAll(scaleInGuard(this.path, plan));
     this.addAll(drainGuard(plan));
     this.addAll(rolloutGuard(this.path, plan));
-    this.addAll(
-      withUniqueSelectors(this.path, plan, [...clientServices(this.path, plan), ...exposedServices(this.path, plan)]),
-    );
+    this.addAll(withUniqueSelectors(this.path, plan, [...clientServices(plan), ...exposedServices(this.path, plan)]));
     this.addAll(monitoringObjects(plan));
     for (const task of plan.tasks) this.addTask(task.name, () => task);
     addVolumeMountValidation(scope, () => [...this.ownedPods(), ...this.launchedPods()]);
@@ -175,15 +171,6 @@ export class BuiltinWorkload implements Rendering {
 
   private addComponent(component: ComponentPlan): void {
     const { path, plan } = this;
-    if (!Number.isInteger(component.replicas) || component.replicas < 1) {
-      refuse({
-        path,
-        what: `replicas of ${component.name}`,
-        got: String(component.replicas),
-        expected: 'a whole number of 1 or more',
-        change: 'set replicas',
-      });
-    }
     this.addAll(componentServiceAccounts(plan, component));
     if (hasPermissions(component)) this.addAll(componentRoles(plan, component));
     this.addAll(initStepRoles(plan, component));
@@ -194,7 +181,7 @@ export class BuiltinWorkload implements Rendering {
     this.addAll(workingFilesConfigMaps(plan, component));
     if (needsHeadlessService(component)) this.add(headlessService(plan, component));
     if (component.ports.length > 0) {
-      this.add(networkPolicy(path, plan, component, () => this.jobs.all));
+      this.add(networkPolicy(plan, component, () => this.jobs.all));
     }
     this.addAll(egressPolicy(plan, () => componentEgressSource(plan, component)));
     for (const manifest of podOwners(path, plan, component)) this.owners.push(this.add(manifest));

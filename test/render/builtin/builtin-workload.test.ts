@@ -44,7 +44,6 @@ describe.each([
       structuralFindings(render(plan).objects, {
         externalSecrets: SECRETS,
         external: ['fraud-savepoint-r8', 'images'],
-        runtimeLabels: ['role'],
         kubernetesMinor: plan.site.kubernetesMinor,
       }),
     ).toEqual([]);

@@ -4,7 +4,7 @@ import { decideVerdict } from '../../../src/cli/check/verdict';
 import { ComponentPlan, WorkloadPlan } from '../../../src/core/plan';
 import { BuiltinWorkload } from '../../../src/render/builtin/builtin-workload';
 import { passwordsTask } from '../../../src/render/builtin/tasks/passwords';
-import { cassandra, training } from '../../fixtures/plans';
+import { cassandra } from '../../fixtures/plans';
 
 function render(change: Partial<ComponentPlan>, plan: WorkloadPlan = cassandra()): any[] {
   const chart = new Chart(new App(), 'chart');
@@ -58,39 +58,10 @@ describe('a sidecar', () => {
     });
   });
 
-  test('is refused with the name of a sidecar, and in a Job', () => {
+  test('is refused with the name of a sidecar', () => {
     expect(() => render({ sidecars: [REPAIR], pod: { sidecars: [{ name: 'repair' }] } })).toThrow(
       'got "repair", expected a name other than',
     );
-    expect(() => render({ sidecars: [REPAIR] }, training())).toThrow('the Job would never end');
-  });
-});
-
-describe('a live file', () => {
-  const seeds = (content: string, live = true) => ({
-    runPath: '/run/member',
-    files: [
-      { name: 'seeds', content, live },
-      { name: 'fixed', content: '' },
-    ],
-  });
-
-  test('is mounted from the ConfigMap', () => {
-    const { volumes, containers } = template(seeds('a')).spec;
-    expect(volumes).toContainEqual({
-      name: 'live',
-      configMap: { name: 'profiles-node', items: [{ key: 'seeds', path: 'seeds' }] },
-    });
-    expect(containers[0].volumeMounts).toContainEqual({ name: 'live', mountPath: '/run/member/live', readOnly: true });
-  });
-
-  test('changes without a restart, unlike other files', () => {
-    expect(template(seeds('a'))).toEqual(template(seeds('b')));
-    expect(template(seeds('a', false))).not.toEqual(template(seeds('b', false)));
-  });
-
-  test('is refused in a Job', () => {
-    expect(() => render(seeds('a'), training())).toThrow('the ConfigMap of a Job is immutable');
   });
 });
 
@@ -124,17 +95,17 @@ describe('values that the volumes were created with', () => {
 
   test('need names that fit into an annotation', () => {
     expect(() => render({ fixedOnDisk: { 'data center': 'a' } })).toThrow(
-      "fixedOnDisk of node: got the name 'data center'",
+      "immutableSettings of node: got the name 'data center'",
     );
   });
 });
 
 describe('files that are mounted directly', () => {
-  const direct = (content: string, live?: boolean) => ({
+  const direct = (content: string) => ({
     prepare: undefined,
     borrowed: [],
     filesPath: '/etc/ring',
-    files: [{ name: 'ring.conf', content, live }],
+    files: [{ name: 'ring.conf', content }],
   });
 
   test('need neither an init container nor its scripts', () => {
@@ -144,14 +115,7 @@ describe('files that are mounted directly', () => {
     expect(render(direct('a')).find(({ kind }) => kind === 'ConfigMap').data).toEqual({ 'ring.conf': 'a' });
   });
 
-  test('restart the pods when they change, unless they are live', () => {
+  test('restart the pods when they change', () => {
     expect(template(direct('a'))).not.toEqual(template(direct('b')));
-    expect(template(direct('a', true))).toEqual(template(direct('b', true)));
-  });
-
-  test('are refused for a member that needs its zone', () => {
-    expect(() => render({ ...direct('a'), prepare: { zones: ['a'] } })).toThrow(
-      /filesPath of .*\n {2}fix: remove filesPath/,
-    );
   });
 });

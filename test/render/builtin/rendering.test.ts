@@ -284,18 +284,6 @@ describe('updates', () => {
       progressDeadlineSeconds: 1300,
     });
   });
-
-  test.each([
-    [ComponentKind.STATEFUL_SET, UpdateStrategy.RECREATE],
-    [ComponentKind.STATEFUL_SET, UpdateStrategy.REPLACE],
-    [ComponentKind.STATEFUL_SET, UpdateStrategy.SURGE],
-    [ComponentKind.DEPLOYMENT, UpdateStrategy.REPLACE],
-    [ComponentKind.JOB, UpdateStrategy.ROLLING_UPDATE],
-  ])('a %s component with the order %s is refused', (kind, strategy) => {
-    expect(() => render(alone({ kind, update: { strategy } }))).toThrow(
-      `chart: update.order of member: got ${strategy}, expected`,
-    );
-  });
 });
 
 describe('endpoints', () => {
@@ -340,31 +328,8 @@ describe('endpoints', () => {
     });
   });
 
-  test.each<[string, EndpointPlan[], string]>([
-    [
-      'an endpoint for all members except the first',
-      [endpoint({ role: EndpointRole.STANDBY, selectedBy: MemberSelection.ORDINAL })],
-      'a Service can\'t select "all but the first"',
-    ],
-    [
-      'a selection by label without a label',
-      [endpoint({ selectedBy: MemberSelection.LABEL })],
-      'role of endpoint http: got no label',
-    ],
-    [
-      'different pods behind one Service',
-      [endpoint(), endpoint({ name: 'rw', selectedBy: MemberSelection.LABEL, label: { role: 'x' } })],
-      'endpoints http, rw: got one Service "thing" for different pods',
-    ],
-    [
-      'an unknown port',
-      [endpoint({ port: 'x' })],
-      'endpoint http: got port "x" of component "member", expected one of its ports: http, grpc',
-    ],
-    ['an unknown component', [endpoint({ component: 'x' })], 'expected one of the components: member'],
-    ['the name of a headless Service', [endpoint({ suffix: 'member' })], 'name of a Service: got "thing-member" twice'],
-  ])('refused: %s', (_, endpoints, text) => {
-    expect(() => services(...endpoints)).toThrow(text);
+  test('with the name of a headless Service are refused', () => {
+    expect(() => services(endpoint({ suffix: 'member' }))).toThrow('name of a Service: got "thing-member" twice');
   });
 });
 
@@ -427,22 +392,13 @@ describe('a Job that ends when one of its pods succeeds', () => {
     expect(first.workload.readBack().components[0]).toMatchObject({ run: 'r8', replicas: 3 });
   });
 
-  test('restarts failed containers in their pods with inPlace, which can not be combined with exit codes', () => {
+  test('restarts failed containers in their pods, without a failure policy', () => {
     const spec = job({ job: { successPolicy: SuccessPolicy.ANY, backoffLimit: 9, restartsOnFailure: true } }).spec;
     expect([spec.backoffLimit, spec.podFailurePolicy, spec.template.spec.restartPolicy]).toEqual([
       9,
       undefined,
       'OnFailure',
     ]);
-    expect(() =>
-      job({ job: { successPolicy: SuccessPolicy.ANY, restartsOnFailure: true, fatalExitCodes: [3] } }),
-    ).toThrow('job.restartsOnFailure of member: got true with the exit codes 3, expected no exit codes');
-  });
-
-  test('can not have variables with an index', () => {
-    expect(() => job({ indexedEnvironment: { RANK: '{index}' } })).toThrow(
-      'indexedEnvironment of member: got RANK of a component without an index for each pod',
-    );
   });
 });
 
@@ -541,27 +497,6 @@ describe('a Job whose pods find each other', () => {
 
   test.each<[string, Partial<ComponentPlan>, string]>([
     [
-      'roles with another number of pods',
-      roles({ name: 'worker', replicas: 4 }),
-      'ranks of member: got 4 in a component with 3 pods, expected one for each pod, and pods with an index',
-    ],
-    [
-      'pods without an index',
-      { job: { successPolicy: SuccessPolicy.ANY }, ...roles({ name: 'worker', replicas: 3 }) },
-      'ranks of member: got 3 in a component with 3 pods without indexes',
-    ],
-    [
-      'a role twice',
-      roles({ name: 'worker', replicas: 1 }, { name: 'worker', replicas: 2 }),
-      'role of member: got "worker", expected a unique name of lower case letters, digits and underscores',
-    ],
-    ['a role name that is not valid in a variable', roles({ name: 'a-b', replicas: 3 }), 'role of member: got "a-b"'],
-    [
-      'several roles without a command',
-      { command: undefined, ...roles({ name: 'chief', replicas: 1 }, { name: 'worker', replicas: 2 }) },
-      'command of member: got none, expected a command, because a Job has one template for all roles',
-    ],
-    [
       'roles with different resources',
       roles({ name: 'chief', replicas: 1, resources: { memoryBytes: 1 } }, { name: 'worker', replicas: 2 }),
       'resources of member: got different resources for the role chief, expected the same for all roles',
@@ -630,12 +565,6 @@ describe('a shared claim', () => {
       persistentVolumeClaim: { claimName: 'images' },
     });
   });
-
-  test('that is not in the plan is refused', () => {
-    expect(() => render(alone({ shared: [{ name: 'images', claimName: 'images', path: '/data' }] }))).toThrow(
-      'shared volume images of member: got PVC "images", expected one of the plan\'s: it has none',
-    );
-  });
 });
 
 describe('pdbs', () => {
@@ -658,26 +587,6 @@ describe('pdbs', () => {
         matchExpressions: [{ key: 'app.kubernetes.io/component', operator: 'In', values: ['node', 'seed'] }],
       },
     });
-  });
-
-  test.each([
-    [
-      'a component in two budgets',
-      [
-        { components: ['member'], maxUnavailable: 1 },
-        { components: ['member'], maxUnavailable: 2 },
-      ],
-      'pdbs: got component member in two PDBs',
-    ],
-    [
-      'an unknown component',
-      [{ components: ['x'], maxUnavailable: 1 }],
-      'PDB of x: got component "x", expected one of member',
-    ],
-    ['no eviction', [{ components: ['member'], maxUnavailable: 0 }], 'PDB of member: got 0 of 3 pods'],
-    ['a PDB without components', [{ components: [], maxUnavailable: 1 }], 'PDB of nothing: got 1 of 0 pods'],
-  ])('refused: %s', (_, pdbs, text) => {
-    expect(() => render(alone({}, { pdbs }))).toThrow(text);
   });
 });
 
@@ -733,34 +642,9 @@ describe('a component is refused with', () => {
   test.each<[string, Partial<ComponentPlan>, string]>([
     ['the user root', { runAsUser: 0 }, 'user of member: got 0'],
     [
-      'files without runPath',
-      { files: [{ name: 'a', content: '' }] },
-      'runPath of member: got none, expected an absolute path',
-    ],
-    [
-      'founderVolume without a persistent volume',
-      { runPath: '/run/member', prepare: { founderVolume: 'data' } },
-      'prepare.founderVolume of member: got "data", expected one of its persistent volumes: it has none',
-    ],
-    [
-      'a persistent volume without a size',
-      { volumes: [{ ...volume, bytes: undefined }] },
-      'size of volume data of member: got none',
-    ],
-    [
       'volumes with different retention',
       { volumes: [volume, { ...volume, name: 'log', path: '/log', retain: false }] },
       'retain of the volumes of member: got true for data and false for log',
-    ],
-    [
-      'a persistent volume for stateless pods',
-      { kind: ComponentKind.DEPLOYMENT, volumes: [volume] },
-      'volume data of member: got a persistent volume',
-    ],
-    [
-      'a persistent volume for a Job',
-      { kind: ComponentKind.JOB, update: { strategy: UpdateStrategy.REPLACE }, volumes: [volume] },
-      'volume data of member: got a persistent volume',
     ],
     [
       'a volume with a reserved name',
@@ -796,11 +680,6 @@ describe('a component is refused with', () => {
       'a sidecar with the name of the component',
       { pod: { sidecars: [{ name: 'member' }] } },
       'sidecar of member: got "member"',
-    ],
-    [
-      'a draining member that does not exist',
-      { draining: [3] },
-      'draining of member: got 3, expected ordinals of its members, 0 to 2',
     ],
     [
       'an init container with the name of our own',

@@ -15,7 +15,6 @@ const OPTIONS: StructureOptions = {
     'model-registry',
   ],
   external: ['images'],
-  runtimeLabels: ['role'],
   kubernetesMinor: 35,
 };
 
@@ -155,7 +154,6 @@ test.each<[string, Broken, Partial<StructureOptions>?]>([
       find('Service', 'events').spec.selector.x = 'y';
     },
   ],
-  ['service: Service ledger-rw: selects no pods', () => {}, { runtimeLabels: [] }],
   [
     'service: Service events-broker: pods of events-broker have no port http',
     (find) => {

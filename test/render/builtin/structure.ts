@@ -9,8 +9,6 @@ export interface StructureOptions {
   readonly externalSecrets?: string[];
   /** Names of ConfigMaps and claims that are not in the manifests. */
   readonly external?: string[];
-  /** Keys of pod labels that are set while the pods run. */
-  readonly runtimeLabels?: string[];
   /** The minor version of Kubernetes. */
   readonly kubernetesMinor?: number;
 }
@@ -120,7 +118,7 @@ function selects(selector: any, labels: Record<string, string>, runtime: string[
   return (
     equal &&
     (selector?.matchExpressions ?? []).every(({ key, operator, values }: any) => {
-      if (runtime.includes(key)) return true;
+      if (GIVEN.includes(key)) return true;
       if (operator === 'In') return values.includes(labels[key]);
       if (operator === 'NotIn') return !values.includes(labels[key]);
       return operator === 'Exists' ? key in labels : !(key in labels);
@@ -136,9 +134,8 @@ const GIVEN = [
 ];
 
 function selected(world: World, namespace: string, selector: any): Owner[] {
-  const runtime = [...GIVEN, ...(world.options.runtimeLabels ?? [])];
   return world.owners.filter(
-    (candidate) => candidate.namespace === namespace && selects(selector, candidate.labels, runtime),
+    (candidate) => candidate.namespace === namespace && selects(selector, candidate.labels, GIVEN),
   );
 }
 

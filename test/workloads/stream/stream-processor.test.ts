@@ -811,7 +811,6 @@ test.each<[string, Partial<StreamProcessorProps>, object]>([
     structuralFindings(synth(change, options).objects, {
       externalSecrets: [],
       external,
-      runtimeLabels: [],
       kubernetesMinor: 34,
     }),
   ).toEqual([]);

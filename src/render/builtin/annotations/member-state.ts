@@ -1,4 +1,3 @@
-import { refuse } from '../../../core/guarantees/message';
 import { ComponentPlan, WorkloadPlan } from '../../../core/plan';
 import { withoutUndefined } from '../../../core/plan/absent';
 
@@ -34,28 +33,9 @@ export const FIXED_ANNOTATION_PREFIX = 'cdk8s-data/fixed.';
  */
 export const GROUPS_ANNOTATION = 'cdk8s-data/groups';
 
-/**
- * Returns the annotations of a StatefulSet that `check` compares between two versions. @throws if a draining ordinal
- * does not exist
- */
-export function memberStateAnnotations(
-  path: string,
-  plan: WorkloadPlan,
-  component: ComponentPlan,
-): Record<string, string> {
+/** Returns the annotations of a StatefulSet that `check` compares between two versions. */
+export function memberStateAnnotations(plan: WorkloadPlan, component: ComponentPlan): Record<string, string> {
   const draining = [...new Set(component.draining ?? [])].sort((a, b) => a - b);
-  const invalidOrdinal = draining.find(
-    (ordinal) => !Number.isInteger(ordinal) || ordinal < 0 || ordinal >= component.replicas,
-  );
-  if (invalidOrdinal !== undefined) {
-    refuse({
-      path,
-      what: `draining of ${component.name}`,
-      got: String(invalidOrdinal),
-      expected: `ordinals of its members, 0 to ${component.replicas - 1}`,
-      change: 'use existing ordinals: a member is drained first, and removed in a later change',
-    });
-  }
   return withoutUndefined({
     [VERSION_ANNOTATION]: plan.version,
     [STATE_VERSION_ANNOTATION]: plan.stateVersion,
@@ -63,19 +43,8 @@ export function memberStateAnnotations(
     ...(component.fullCopies && { [FULL_COPIES_ANNOTATION]: 'true' }),
     ...(component.restoresState && { [RESTORES_STATE_ANNOTATION]: 'true' }),
     ...(component.suspended && { [SUSPENDED_ANNOTATION]: String(component.replicas) }),
-    ...fixedOnDiskAnnotations(path, component),
+    ...Object.fromEntries(
+      Object.entries(component.fixedOnDisk ?? {}).map(([name, value]) => [FIXED_ANNOTATION_PREFIX + name, value]),
+    ),
   });
-}
-
-function fixedOnDiskAnnotations(path: string, { name: part, fixedOnDisk = {} }: ComponentPlan): Record<string, string> {
-  return Object.fromEntries(
-    Object.entries(fixedOnDisk).map(([name, value]) => {
-      // the name of an annotation has at most 63 characters after the slash
-      if (!/^[-._a-zA-Z0-9]{0,56}[a-zA-Z0-9]$/.test(name)) {
-        const expected = 'at most 57 letters, digits, dots, hyphens and underscores that end with a letter or digit';
-        refuse({ path, what: `fixedOnDisk of ${part}`, got: `the name '${name}'`, expected, change: 'rename it' });
-      }
-      return [`${FIXED_ANNOTATION_PREFIX}${name}`, value];
-    }),
-  );
 }

@@ -1,46 +1,26 @@
-import { refuse } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
 import { ComponentPlan, UpdateStrategy, WorkloadPlan } from '../../../core/plan';
 import { riskAnnotations } from '../annotations/accepted-risks';
 import { objectMetadata } from '../manifest';
 import { partName, selectorLabels } from '../names';
 import { podTemplate } from '../pods/pod';
-import { durableVolumes } from '../volumes/volumes';
 
 /** Seconds without progress after which a Deployment counts as failed. It must be longer than minReadySeconds. */
 const PROGRESS_DEADLINE_SECONDS = 600;
 
-function strategy(path: string, component: ComponentPlan): k8s.DeploymentStrategy {
+function strategy(component: ComponentPlan): k8s.DeploymentStrategy {
   switch (component.update.strategy) {
     case UpdateStrategy.SURGE:
       return { type: 'RollingUpdate', rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } };
     case UpdateStrategy.ROLLING_UPDATE:
       return { type: 'RollingUpdate', rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } };
-    case UpdateStrategy.RECREATE:
-      return { type: 'Recreate' };
     default:
-      return refuse({
-        path,
-        what: `update.order of ${component.name}`,
-        got: component.update.strategy,
-        expected: [UpdateStrategy.SURGE, UpdateStrategy.ROLLING_UPDATE, UpdateStrategy.RECREATE].join(', '),
-        change: 'use one of them',
-      });
+      return { type: 'Recreate' };
   }
 }
 
 /** Renders a component with interchangeable pods. */
 export function deployment(path: string, plan: WorkloadPlan, component: ComponentPlan): k8s.Deployment {
-  const durable = durableVolumes(component);
-  if (durable.length > 0) {
-    refuse({
-      path,
-      what: `volume ${durable[0].name} of ${component.name}`,
-      got: 'a persistent volume',
-      expected: 'none, because the pods of a Deployment have no separate volumes',
-      change: 'use ComponentKind.STATEFUL_SET for the component, or set persistent: false for the volume',
-    });
-  }
   const minReadySeconds = component.update.minReadySeconds ?? 0;
   return {
     apiVersion: 'apps/v1',
@@ -52,7 +32,7 @@ export function deployment(path: string, plan: WorkloadPlan, component: Componen
         minReadySeconds >= PROGRESS_DEADLINE_SECONDS ? minReadySeconds + PROGRESS_DEADLINE_SECONDS : undefined,
       replicas: component.suspended ? 0 : component.replicas,
       selector: { matchLabels: selectorLabels(plan, component.name) },
-      strategy: strategy(path, component),
+      strategy: strategy(component),
       template: podTemplate(path, plan, component),
     },
   };

@@ -1,6 +1,5 @@
-import { refuse } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
-import { ComponentPlan, UpdateStrategy, WorkloadPlan } from '../../../core/plan';
+import { ComponentPlan, WorkloadPlan } from '../../../core/plan';
 import { riskAnnotations } from '../annotations/accepted-risks';
 import { holdAnnotation } from '../annotations/change-hints';
 import { guaranteesAnnotation } from '../annotations/declared-guarantees';
@@ -10,27 +9,11 @@ import { partName, selectorLabels } from '../names';
 import { podTemplate } from '../pods/pod';
 import { claimTemplate, durableVolumes } from '../volumes/volumes';
 
-/**
- * Renders whether the PVCs outlive a deletion or a scale-in.
- * @throws if the volumes differ in `retain`, because the policy applies to the whole StatefulSet
- */
-function pvcRetentionPolicy(
-  path: string,
-  component: ComponentPlan,
-): k8s.StatefulSetPersistentVolumeClaimRetentionPolicy | undefined {
+/** Renders whether the PVCs outlive a deletion or a scale-in. */
+function pvcRetentionPolicy(component: ComponentPlan): k8s.StatefulSetPersistentVolumeClaimRetentionPolicy | undefined {
   const volumes = durableVolumes(component);
   if (volumes.length === 0) return undefined;
   const retain = volumes[0].retain ?? true;
-  const other = volumes.find((volume) => (volume.retain ?? true) !== retain);
-  if (other) {
-    refuse({
-      path,
-      what: `retain of the volumes of ${component.name}`,
-      got: `${retain} for ${volumes[0].name} and ${!retain} for ${other.name}`,
-      expected: 'the same value for all volumes, because a StatefulSet has only one retention policy',
-      change: 'set retain: true for both',
-    });
-  }
   const policy = retain ? 'Retain' : 'Delete';
   return { whenDeleted: policy, whenScaled: component.suspended ? 'Retain' : policy };
 }
@@ -49,29 +32,20 @@ function updateStrategy(plan: WorkloadPlan, component: ComponentPlan): k8s.State
 
 /** Renders a component with stable names and separate volumes for its pods. */
 export function statefulSet(path: string, plan: WorkloadPlan, component: ComponentPlan): k8s.StatefulSet {
-  if (component.update.strategy !== UpdateStrategy.ROLLING_UPDATE) {
-    refuse({
-      path,
-      what: `update.order of ${component.name}`,
-      got: component.update.strategy,
-      expected: `${UpdateStrategy.ROLLING_UPDATE}, because a StatefulSet replaces one member after the other`,
-      change: `use ${UpdateStrategy.ROLLING_UPDATE}, or another ComponentKind`,
-    });
-  }
   const name = partName(plan, component.name);
-  const claims = durableVolumes(component).map((volume) => claimTemplate(path, plan, component, volume));
+  const claims = durableVolumes(component).map((volume) => claimTemplate(plan, volume));
   return {
     apiVersion: 'apps/v1',
     kind: 'StatefulSet',
     metadata: objectMetadata(plan, name, component.name, {
       ...riskAnnotations(plan),
       ...guaranteesAnnotation(plan),
-      ...memberStateAnnotations(path, plan, component),
+      ...memberStateAnnotations(plan, component),
       ...holdAnnotation(component),
     }),
     spec: {
       minReadySeconds: component.update.minReadySeconds || undefined,
-      persistentVolumeClaimRetentionPolicy: pvcRetentionPolicy(path, component),
+      persistentVolumeClaimRetentionPolicy: pvcRetentionPolicy(component),
       // Members wait for each other, so with ordered starts they would never come back after all of them stopped.
       // Updates are still serial.
       podManagementPolicy: 'Parallel',

@@ -1,6 +1,5 @@
-import { refuse } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
-import { ComponentPlan, ResourcePlan, SitePlan, VolumePlan, WorkloadPlan } from '../../../core/plan';
+import { ComponentPlan, ResourcePlan, SitePlan, WorkloadPlan } from '../../../core/plan';
 import { MINOR_WITH_ZONE_ON_POD, hasKubernetes } from '../../../core/platform/kubernetes-version';
 import { BOOTSTRAP_MARKER_VARIABLE, bootstrapMarkerName, partName } from '../names';
 import { envVars } from '../pods/environment';
@@ -8,7 +7,7 @@ import { containerSecurity } from '../pods/pod-security';
 import { byteQuantity, cpuQuantity } from '../quantity';
 import { apiAccessMount, apiCaMount, apiVariables } from '../rbac/api-access';
 import { plainScriptText } from '../script-text';
-import { durableVolumes, temporaryMount, volumeMount } from '../volumes/volumes';
+import { temporaryMount, volumeMount } from '../volumes/volumes';
 
 /** The label that Kubernetes copies from the node to the pod. Other labels must be read from the node. */
 const ZONE_LABEL = 'topology.kubernetes.io/zone';
@@ -85,25 +84,6 @@ export function prepareNeedsApiServer(plan: WorkloadPlan, component: ComponentPl
   return needsBootstrapDecision(component) || readsZoneFromNode(plan, component);
 }
 
-function bootstrapVolume(path: string, component: ComponentPlan): VolumePlan {
-  const name = component.prepare!.founderVolume!;
-  const volume = durableVolumes(component).find((candidate) => candidate.name === name);
-  if (!volume) {
-    refuse({
-      path,
-      what: `prepare.founderVolume of ${component.name}`,
-      got: `"${name}"`,
-      expected: `one of its persistent volumes: ${
-        durableVolumes(component)
-          .map((candidate) => candidate.name)
-          .join(', ') || 'it has none'
-      }`,
-      change: 'use an existing persistent volume, or remove founderVolume',
-    });
-  }
-  return volume!;
-}
-
 /**
  * The resources of an init container: those of the main container, up to a maximum. They only affect scheduling if they
  * are larger than those of all containers together.
@@ -123,25 +103,8 @@ export function initContainerResources(
 }
 
 /** The init container. It copies files, finds the zone, and decides which member bootstraps the system. */
-export function prepareContainer(path: string, plan: WorkloadPlan, component: ComponentPlan): k8s.Container {
+export function prepareContainer(plan: WorkloadPlan, component: ComponentPlan): k8s.Container {
   const { runPath, prepare } = component;
-  if (runPath === undefined || !runPath.startsWith('/')) {
-    refuse({
-      path,
-      what: `runPath of ${component.name}`,
-      got: runPath === undefined ? 'none' : `"${runPath}"`,
-      expected: 'an absolute path for the files',
-      change: "set it to a folder that the image doesn't use, such as /run/member",
-    });
-  }
-  if (component.filesPath !== undefined) {
-    refuse({
-      path,
-      what: `filesPath of ${component.name}`,
-      problem: 'it omits the init container, which prepare needs',
-      change: 'remove filesPath',
-    });
-  }
   const variables: Record<string, string> = {
     MEMBER_DIR: runPath!,
     ...(prepareNeedsApiServer(plan, component) && apiVariables(plan.site)),
@@ -149,7 +112,7 @@ export function prepareContainer(path: string, plan: WorkloadPlan, component: Co
   const fieldVariables: k8s.EnvVar[] = [];
   const mounts: k8s.VolumeMount[] = [
     { name: 'config', mountPath: '/config', readOnly: true },
-    { name: 'run', mountPath: runPath },
+    { name: 'run', mountPath: runPath! },
     temporaryMount(),
   ];
   if (needsZone(component)) {
@@ -165,7 +128,7 @@ export function prepareContainer(path: string, plan: WorkloadPlan, component: Co
     );
   }
   if (needsBootstrapDecision(component)) {
-    const volume = bootstrapVolume(path, component);
+    const volume = component.volumes!.find(({ name }) => name === prepare!.founderVolume)!;
     variables.FOUNDING_DIR = `${volume.path}/${BOOTSTRAP_FOLDER}`;
     // not the workload's labels: a GitOps tool that selects its objects by app.kubernetes.io/instance would prune the
     // ConfigMap

@@ -1,10 +1,7 @@
-import { sortedJson } from '../content-hash';
-import { hasIndexes } from './indexes';
 import { jobName } from './job-name';
-import { refuse } from '../../../core/guarantees/message';
 import { partName } from '../names';
 import { commandWithRunScript } from './run-script';
-import { ComponentPlan, RolePlan, WorkloadPlan } from '../../../core/plan';
+import { ComponentPlan, WorkloadPlan } from '../../../core/plan';
 import { plainScriptText } from '../script-text';
 
 /** The variables of a component's pods. A Job has only one template for all of its pods. */
@@ -14,9 +11,6 @@ interface RankVariables {
   /** Variables with `{index}` in their values, a placeholder for the pod's index. */
   readonly indexed: Record<string, string>;
 }
-
-/** A valid role name. It becomes part of the names of shell variables. */
-const ROLE_NAME = /^[a-z]([a-z0-9_]*[a-z0-9])?$/;
 
 /** Whether there are several roles. A script in each pod then determines the pod's role. */
 function hasSeveralRoles({ ranks }: ComponentPlan): boolean {
@@ -75,60 +69,8 @@ export function needsIndex(component: ComponentPlan): boolean {
  * Returns the command of a pod. With several roles, a script sets the variables of the pod's role before it runs the
  * command.
  */
-export function podCommand(path: string, component: ComponentPlan): string[] | undefined {
-  const { name } = component;
+export function podCommand(component: ComponentPlan): string[] | undefined {
   const command = commandWithRunScript(component);
   if (!hasSeveralRoles(component)) return command;
-  if (!command) {
-    refuse({
-      path,
-      what: `command of ${name}`,
-      got: 'none',
-      expected:
-        'a command, because a Job has one template for all roles, and a script sets the variables of each role before it runs the command',
-      change: 'write the command of the image',
-    });
-  }
   return ['sh', '-c', plainScriptText('rank.sh'), 'rank', ...command!];
-}
-
-/** Checks whether a Job can have these roles: each has consecutive indexes, and all have the same resources. */
-export function checkRanks(path: string, component: ComponentPlan): void {
-  const { ranks, name, replicas, resources } = component;
-  if (!ranks) return;
-  const sum = ranks.roles.reduce((all, role) => all + role.replicas, 0);
-  if (sum !== replicas || !hasIndexes(component)) {
-    refuse({
-      path,
-      what: `ranks of ${name}`,
-      got: `${sum} in a component with ${replicas} pods${hasIndexes(component) ? '' : ' without indexes'}`,
-      expected: 'one for each pod, and pods with an index',
-      change: 'make the sum of all roles equal to the replicas of the component',
-    });
-  }
-  const names = ranks.roles.map((role) => role.name);
-  const invalidName = names.find((role, at) => !ROLE_NAME.test(role) || names.indexOf(role) !== at);
-  if (invalidName !== undefined) {
-    refuse({
-      path,
-      what: `role of ${name}`,
-      got: `"${invalidName}"`,
-      expected: 'a unique name of lower case letters, digits and underscores',
-      change: 'rename it',
-    });
-  }
-  const differingRole = ranks.roles.find(
-    (role) => role.resources && sortedJson(role.resources) !== sortedJson(resources),
-  );
-  if (differingRole) refuseDifferentResources(path, component, differingRole);
-}
-
-function refuseDifferentResources(path: string, { name }: ComponentPlan, role: RolePlan): never {
-  return refuse({
-    path,
-    what: `resources of ${name}`,
-    got: `different resources for the role ${role.name}`,
-    expected: 'the same for all roles, because a Job has one template for all of its pods',
-    change: 'use the same resources for all roles, or choose a controller with a template for each role',
-  });
 }

@@ -124,7 +124,7 @@ function starterManifests(
         [CHANGE_HINT_ANNOTATION]: 'give this job another run too, because it follows another run or has another image',
       }),
       spec: {
-        ...failurePolicy(path, STARTER_PART, STARTER_PART, { fatalExitCodes: [EXIT_EARLIER_JOB_FAILED] }),
+        ...failurePolicy(STARTER_PART, { fatalExitCodes: [EXIT_EARLIER_JOB_FAILED] }),
         template: {
           metadata: {
             annotations: mergePodAnnotations(path, STARTER_PART, {}, pod),
@@ -146,7 +146,7 @@ function starterManifests(
             ],
             enableServiceLinks: false,
             restartPolicy: 'Never',
-            securityContext: podSecurity(path, plan.site, STARTER_PART, component.runAsUser),
+            securityContext: podSecurity(plan.site, component.runAsUser),
             serviceAccountName: serviceAccountName(perRunPlan, STARTER_PART),
             volumes: [temporaryVolume(), apiAccessVolume(false), ...addedVolumes(pod)],
           }),

@@ -3,7 +3,7 @@ import { endpointServiceName, memberEndpointName } from '../names';
 import { resolveEndpointTarget, endpointSelector, servicePort } from './service';
 import { refuse } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
-import { Audience, EndpointPlan, EndpointRole, ExposureType, ExposurePlan, WorkloadPlan } from '../../../core/plan';
+import { EndpointPlan, EndpointRole, ExposureType, ExposurePlan, WorkloadPlan } from '../../../core/plan';
 
 /**
  * The annotations from which external-dns reads the host name. Versions up to 0.21 only read the first, and later ones
@@ -16,7 +16,7 @@ const HOST_ANNOTATIONS = ['external-dns.alpha.kubernetes.io/hostname', 'external
 export function exposedServices(path: string, plan: WorkloadPlan): k8s.Service[] {
   return plan.endpoints.flatMap((endpoint) => {
     if (!endpoint.exposure) return [];
-    const { component } = resolveEndpointTarget(path, plan, endpoint);
+    const { component } = resolveEndpointTarget(plan, endpoint);
     return endpoint.role === EndpointRole.EACH
       ? Array.from({ length: component.replicas }, (_, ordinal) =>
           exposedService(path, plan, endpoint, endpoint.exposure!, ordinal),
@@ -32,24 +32,7 @@ function exposedService(
   exposure: ExposurePlan,
   ordinal?: number,
 ): k8s.Service {
-  const { component, port } = resolveEndpointTarget(path, plan, endpoint);
-  if (port.audience !== Audience.OUTSIDE) {
-    refuse({
-      path,
-      what: `endpoint ${endpoint.name}`,
-      got: `the exposed port ${port.name} with the audience ${port.audience}`,
-      expected: `a port with the audience ${Audience.OUTSIDE}, because network policies block other clients`,
-      change: 'change its audience, or expose another port',
-    });
-  }
-  if (exposure.type === ExposureType.ROUTE) {
-    refuse({
-      path,
-      what: 'externalAccess',
-      problem: 'only Strimzi creates Routes',
-      change: 'use a load balancer or node ports',
-    });
-  }
+  const { component, port } = resolveEndpointTarget(plan, endpoint);
   const name =
     ordinal === undefined
       ? endpointServiceName(plan, endpoint)
@@ -77,7 +60,7 @@ function exposedService(
       // A member serves the data that it leads before it is ready and while it stops. This also spares slow load
       // balancers from handling a restart on the same node.
       publishNotReadyAddresses: ordinal === undefined ? undefined : true,
-      selector: endpointSelector(path, plan, component, endpoint, ordinal),
+      selector: endpointSelector(plan, component, endpoint, ordinal),
       type: byLoadBalancer ? 'LoadBalancer' : 'NodePort',
     },
   };

@@ -1,4 +1,3 @@
-import { refuse } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
 import { lazy } from '../../../core/manifests/write/lazy';
 import { Audience, ComponentPlan, PortPlan, TaskPlan, WorkloadPlan } from '../../../core/plan';
@@ -76,25 +75,10 @@ export function denyIngressPolicy(plan: WorkloadPlan, task: string): k8s.Network
 
 /** Renders the ingress policy of a component, which allows only declared connections. */
 export function networkPolicy(
-  path: string,
   plan: WorkloadPlan,
   component: ComponentPlan,
   tasks: () => TaskPlan[],
 ): k8s.NetworkPolicy {
-  for (const port of component.ports) {
-    const unknownPeer = (port.peers ?? []).find(
-      (peer) => !plan.components.some((candidate) => candidate.name === peer),
-    );
-    if (unknownPeer !== undefined) {
-      refuse({
-        path,
-        what: `peers of port ${port.name} of ${component.name}`,
-        got: `"${unknownPeer}"`,
-        expected: `one of ${plan.components.map((candidate) => candidate.name).join(', ')}`,
-        change: 'use an existing component',
-      });
-    }
-  }
   return {
     apiVersion: 'networking.k8s.io/v1',
     kind: 'NetworkPolicy',

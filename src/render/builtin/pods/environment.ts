@@ -3,16 +3,7 @@ import { POD_NAME_ENV_VAR, withPodNameReference } from './pod-name';
 import { escapeDollars, escapeExceptReferences, inReferenceOrder } from './variable-expansion';
 import { refuse } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
-import {
-  ComponentKind,
-  ComponentPlan,
-  SuccessPolicy,
-  PodField,
-  PodOptions,
-  SecretVariable,
-  VariablePlan,
-  WorkloadPlan,
-} from '../../../core/plan';
+import { ComponentPlan, PodField, PodOptions, SecretVariable, VariablePlan, WorkloadPlan } from '../../../core/plan';
 import { withoutShadowedVariables } from '../../../core/platform/defaults';
 import { referencedNames } from '../../../core/props/variable-references';
 import { hasIndexes } from '../jobs/indexes';
@@ -77,16 +68,6 @@ function checkVariables(
   systemVariables: Record<string, string>,
   userVariables: Record<string, string> | undefined,
 ): void {
-  for (const [name, value] of Object.entries({ ...systemVariables, ...userVariables })) {
-    if (typeof value === 'string') continue;
-    refuse({
-      path,
-      what: `environment variable ${name} of ${part}`,
-      got: JSON.stringify(value) ?? 'nothing',
-      expected: 'a text',
-      change: `write ${name}: '${String(value ?? '')}'`,
-    });
-  }
   for (const name of Object.keys(userVariables ?? {})) {
     if (systemVariables[name] !== undefined && systemVariables[name] !== userVariables![name]) {
       refuse({
@@ -130,15 +111,6 @@ export function containerEnvironment(path: string, plan: WorkloadPlan, component
   const { name: part, secretVariables: systemSecrets = [] } = component;
   const rankEnvironment = rankVariables(plan, component);
   const indexed = Object.entries({ ...component.indexedEnvironment, ...rankEnvironment.indexed });
-  if (indexed.length > 0 && !hasIndexes(component)) {
-    refuse({
-      path,
-      what: `indexedEnvironment of ${part}`,
-      got: `${indexed[0][0]} of a component without an index for each pod`,
-      expected: `a component with the life ${ComponentKind.JOB} and the finish condition ${SuccessPolicy.ALL} or ${SuccessPolicy.FIRST}`,
-      change: 'calculate the value in a script of the component',
-    });
-  }
   const systemVariables = {
     ...component.environment,
     ...rankEnvironment.plain,

@@ -1,5 +1,4 @@
 import { podTemplate } from './pod';
-import { refuse } from '../../../core/guarantees/message';
 import { withReplacedImages } from '../../../core/manifests/image-fields';
 import type * as k8s from '../../../core/manifests/k8s';
 import { embeddedYaml } from '../../../core/manifests/write/yaml-quoting';
@@ -17,7 +16,7 @@ export function launchedPodTemplate(path: string, plan: WorkloadPlan, component:
     quantities?.['ephemeral-storage'] ? { 'ephemeral-storage': quantities['ephemeral-storage'] } : undefined;
   const claims = durableVolumes(component).map((volume): k8s.Volume => ({
     name: volume.name,
-    ephemeral: { volumeClaimTemplate: { spec: claimTemplate(path, plan, component, volume).spec } },
+    ephemeral: { volumeClaimTemplate: { spec: claimTemplate(plan, volume).spec } },
   }));
   const container: k8s.Container = {
     ...main,
@@ -40,14 +39,6 @@ export function withLaunchedPods(path: string, plan: WorkloadPlan, component: Co
   const manifests = plan.components
     .filter(({ launchedBy }) => launchedBy?.component === component.name)
     .map((launched) => {
-      if (launched.resources.memoryRequestBytes !== undefined) {
-        refuse({
-          path,
-          what: `memory of ${launched.name}`,
-          problem: `without an operator the ${component.name} creates these pods, and sets their limit to their request`,
-          change: 'specify only the limit',
-        });
-      }
       const pod: k8s.Pod = { apiVersion: 'v1', kind: 'Pod', ...launchedPodTemplate(path, plan, launched) };
       // JSON drops undefined fields and shared references
       return [

@@ -1,4 +1,3 @@
-import { refuse } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
 import { SitePlan } from '../../../core/plan';
 
@@ -12,16 +11,7 @@ const PLATFORM_ASSIGNED_FIELDS = ['fsGroup', 'runAsGroup', 'runAsUser', 'seLinux
  * Returns the security context of a pod: all processes run as this user, and volumes belong to its group, unless the
  * platform assigns the ids.
  */
-export function podSecurity(path: string, site: SitePlan, part: string, user: number): k8s.PodSecurityContext {
-  if (!Number.isInteger(user) || user < 1) {
-    refuse({
-      path,
-      what: `user of ${part}`,
-      got: String(user),
-      expected: 'a number of 1 or more',
-      change: 'use the user of the image, which must not be root',
-    });
-  }
+export function podSecurity(site: SitePlan, user: number): k8s.PodSecurityContext {
   return withoutAssignedIds(site, {
     fsGroup: user,
     // by default the kubelet changes the owner of every file at each start

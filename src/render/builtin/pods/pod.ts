@@ -9,7 +9,7 @@ import { containerSecurity, podSecurity } from './pod-security';
 import { escapeDollars, escapeExceptReferences, inReferenceOrder } from './variable-expansion';
 import { refuse } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
-import { ProbePlan, ComponentKind, ComponentPlan, ContainerPlan, ResourcePlan, WorkloadPlan } from '../../../core/plan';
+import { ProbePlan, ComponentPlan, ContainerPlan, ResourcePlan, WorkloadPlan } from '../../../core/plan';
 import { orNone } from '../../../core/plan/absent';
 import { contentHash } from '../content-hash';
 import { borrowedMount, borrowedVolume, copyFileContainer } from '../init-containers/borrowed-files';
@@ -37,15 +37,14 @@ import { addedMounts, addedVolumes } from '../volumes/pod-mounts';
 import {
   checkMountPathOverlap,
   checkUniqueMounts,
-  checkSharedClaimsExist,
   configMapMount,
   configMapVolume,
   durableVolumes,
   ephemeralVolume,
   ephemeralVolumes,
   memoryVolume,
-  nodeFolderMount,
-  nodeFolderVolume,
+  hostPathMount,
+  hostPathVolume,
   secretMount,
   secretVolume,
   sharedVolumes,
@@ -121,7 +120,7 @@ function mainContainer(
   return {
     name: component.name,
     image: component.image,
-    command: renderCommand(component, podCommand(path, component)),
+    command: renderCommand(component, podCommand(component)),
     args: orNone((component.args ?? []).map(userTextRenderer(component))),
     env: env.length > 0 ? env : undefined,
     lifecycle: termination?.preStop && { preStop: { exec: { command: termination.preStop } } },
@@ -160,11 +159,7 @@ function plannedContainer(container: ContainerPlan, volumeMounts: k8s.VolumeMoun
   };
 }
 
-function sidecarContainers(
-  path: string,
-  component: ComponentPlan,
-  { env, volumeMounts }: k8s.Container,
-): k8s.Container[] {
+function sidecarContainers(component: ComponentPlan, { env, volumeMounts }: k8s.Container): k8s.Container[] {
   return (component.sidecars ?? []).map(
     ({
       name,
@@ -176,15 +171,6 @@ function sidecarContainers(
       readinessProbe,
       livenessProbe,
     }): k8s.Container => {
-      if (component.kind === ComponentKind.JOB) {
-        refuse({
-          path,
-          what: `sidecars of ${component.name}`,
-          got: name,
-          expected: 'none, because the Job would never end',
-          change: 'remove sidecars',
-        });
-      }
       return {
         name,
         image,
@@ -228,7 +214,6 @@ export function podTemplate(path: string, plan: WorkloadPlan, component: Compone
   const { configMaps = [], hostPaths = [], filesPath } = component;
   const shared = sharedVolumes(component.shared ?? []);
   const needsTmpVolume = !declaredVolumes.some((volume) => volume.path === '/tmp');
-  const live = liveFiles(path, plan, component);
   const trust = javaTrust(component);
   const passwd = passwdEntry(plan.site, component);
   const workingFiles = workingFilesCopy(plan, component);
@@ -237,7 +222,6 @@ export function podTemplate(path: string, plan: WorkloadPlan, component: Compone
     ...(component.runPath !== undefined ? [memoryVolume('run')] : []),
     ...(needsTmpVolume || prepared ? [temporaryVolume(component.temporaryBytes)] : []),
     ...(hasFiles(component) ? [{ name: 'config', configMap: { name: configMapName(plan, component) } }] : []),
-    ...live.volumes,
     ...(usesApiServer || prepareNeedsApiServer(plan, component) || initStepNeedsApiServer(component)
       ? [apiAccessVolume(usesApiServer)]
       : []),
@@ -248,7 +232,7 @@ export function podTemplate(path: string, plan: WorkloadPlan, component: Compone
     ...secrets.map(secretVolume),
     ...(component.sidecars ?? []).flatMap(({ isolated }) => isolated?.secrets ?? []).map(secretVolume),
     ...configMaps.map(configMapVolume),
-    ...hostPaths.map(nodeFolderVolume),
+    ...hostPaths.map(hostPathVolume),
     ...passwd.volumes,
     ...workingFiles.volumes,
     ...addedVolumes(component.pod),
@@ -259,7 +243,6 @@ export function podTemplate(path: string, plan: WorkloadPlan, component: Compone
       ? [{ name: 'config', mountPath: filesPath, readOnly: true }]
       : []),
     ...singleFileMounts('config', component.files),
-    ...live.mounts,
     ...(needsTmpVolume ? [temporaryMount()] : []),
     ...workingFiles.mounts,
     ...declaredVolumes.map(volumeMount),
@@ -268,7 +251,7 @@ export function podTemplate(path: string, plan: WorkloadPlan, component: Compone
     ...trust.mounts,
     ...secrets.map(secretMount),
     ...configMaps.map(configMapMount),
-    ...hostPaths.map(nodeFolderMount),
+    ...hostPaths.map(hostPathMount),
     ...(usesApiServer ? [apiAccessMount()] : []),
     ...passwd.mounts,
     ...addedMounts(component.pod),
@@ -281,7 +264,6 @@ export function podTemplate(path: string, plan: WorkloadPlan, component: Compone
     volumes,
     mounts,
   );
-  checkSharedClaimsExist(path, plan, component);
   const annotations: Record<string, string> = {
     ...(hasFiles(component) && { [FILES_ANNOTATION]: contentHash(filesThatRestartPods(path, plan, component), 16) }),
     ...scrapeAnnotations(plan, component),
@@ -298,7 +280,7 @@ export function podTemplate(path: string, plan: WorkloadPlan, component: Compone
     ...initStepContainers(plan, component, main),
   ];
   checkContainerNames(path, component, helpers);
-  const initContainers = prepared ? [prepareContainer(path, plan, component), ...helpers] : helpers;
+  const initContainers = prepared ? [prepareContainer(plan, component), ...helpers] : helpers;
   const withMounts = (containers: ContainerPlan[] = []) => containers.map((one) => plannedContainer(one, mounts));
   const libraryLabels = {
     ...component.identity?.podLabels,
@@ -326,7 +308,7 @@ export function podTemplate(path: string, plan: WorkloadPlan, component: Compone
         automountServiceAccountToken: component.pod?.existingServiceAccount === undefined ? false : undefined,
         containers: [
           main,
-          ...sidecarContainers(path, component, main),
+          ...sidecarContainers(component, main),
           ...withMounts(component.addedContainers),
           ...(component.pod?.sidecars ?? []),
         ],
@@ -338,47 +320,12 @@ export function podTemplate(path: string, plan: WorkloadPlan, component: Compone
           ...addedInitContainers(component.pod),
         ]),
         schedulerName: plan.queue?.schedulerName,
-        securityContext: podSecurity(path, plan.site, component.name, component.runAsUser),
+        securityContext: podSecurity(plan.site, component.runAsUser),
         serviceAccountName: serviceAccountName(plan, component.name),
         terminationGracePeriodSeconds: component.termination?.gracePeriodSeconds,
         topologySpreadConstraints: topologySpread(plan, component),
         volumes: orNone(volumes),
       }),
     ),
-  };
-}
-
-/**
- * Renders the volume and the mount of the files that change in running pods, if a component has some. The mount has no
- * `subPath`, because the kubelet would not update it:
- * https://kubernetes.io/docs/concepts/configuration/configmap/#mounted-configmaps-are-updated-automatically
- */
-function liveFiles(
-  path: string,
-  plan: WorkloadPlan,
-  component: ComponentPlan,
-): { volumes: k8s.Volume[]; mounts: k8s.VolumeMount[] } {
-  const names = (component.files ?? [])
-    .filter(({ live }) => live)
-    .map(({ name }) => name)
-    .sort();
-  if (names.length === 0 || component.filesPath !== undefined) return { volumes: [], mounts: [] };
-  if (component.kind === ComponentKind.JOB) {
-    refuse({
-      path,
-      what: `file ${names[0]} of ${component.name}`,
-      got: 'live: true',
-      expected: 'a fixed file, because the ConfigMap of a Job is immutable',
-      change: 'remove live',
-    });
-  }
-  const items = names.map((name): k8s.KeyToPath => ({
-    key: name,
-    path: name,
-    mode: name.endsWith('.sh') ? 0o555 : undefined,
-  }));
-  return {
-    volumes: [{ name: 'live', configMap: { name: configMapName(plan, component), items } }],
-    mounts: [{ name: 'live', mountPath: `${component.runPath}/live`, readOnly: true }],
   };
 }

@@ -1,5 +1,4 @@
 import { jobReplacement } from './replace-jobs';
-import { refuse } from '../../../core/guarantees/message';
 import { Duty, FilePlan, TaskPlan, TaskKind, WorkloadPlan } from '../../../core/plan';
 import { plainScriptText } from '../script-text';
 
@@ -13,17 +12,7 @@ export interface SharedTask extends TaskPlan {
 const RUNNER_SCRIPTS: FilePlan[] = ['task.sh', 'tasks.sh'].map((name) => ({ name, content: plainScriptText(name) }));
 
 /** Combines the tasks of a Job into one task with the Job's name. */
-export function combineTasks(path: string, plan: WorkloadPlan, job: string, tasks: TaskPlan[]): SharedTask {
-  for (const { name, kind, command } of tasks) {
-    if (kind === TaskKind.JOB && command.join(' ') === `bash /etc/task/files/${name}.sh`) continue;
-    refuse({
-      path,
-      what: `job of task ${name}`,
-      got: `"${job}" with ${kind === TaskKind.JOB ? `the command ${command.join(' ')}` : 'a schedule'}`,
-      expected: `a task that runs once, with the command bash /etc/task/files/${name}.sh`,
-      change: 'remove job, so that the task gets a separate Job',
-    });
-  }
+export function combineTasks(plan: WorkloadPlan, job: string, tasks: TaskPlan[]): SharedTask {
   const inOrder = [...tasks].sort((a, b) => runOrder(a) - runOrder(b));
   const exclusiveTasks = tasks.filter(({ exclusive }) => exclusive).map(({ name }) => name);
   const [{ image, runAsUser, pod }] = tasks;
@@ -38,7 +27,7 @@ export function combineTasks(path: string, plan: WorkloadPlan, job: string, task
     memoryBytes: Math.max(...tasks.map(({ memoryBytes }) => memoryBytes)),
     cpuMillis: Math.max(...tasks.map(({ cpuMillis }) => cpuMillis ?? 0)) || undefined,
     temporaryBytes: Math.max(...tasks.map(({ temporaryBytes = 0 }) => temporaryBytes)) || undefined,
-    environment: { ...mergeTaskEnvironments(path, job, tasks), ...replacement?.environment },
+    environment: Object.assign({}, ...tasks.map(({ environment }) => environment), replacement?.environment),
     listVariables: uniqueBy(
       tasks.flatMap(({ listVariables = [] }) => listVariables),
       String,
@@ -82,25 +71,6 @@ function runOrder({ duty, takesLong }: TaskPlan): number {
   if (takesLong) return 3;
   if (duty === Duty.PRINCIPALS) return 0;
   return duty === Duty.CONTENTS ? 1 : 2;
-}
-
-function mergeTaskEnvironments(path: string, job: string, tasks: TaskPlan[]): Record<string, string> {
-  const variables: Record<string, string> = {};
-  for (const { name: task, environment: taskVariables = {} } of tasks) {
-    for (const [name, value] of Object.entries(taskVariables)) {
-      if ((variables[name] ?? value) !== value) {
-        refuse({
-          path,
-          what: `environment variable ${name} of task ${task}`,
-          got: 'a different value than in another task of the same Job',
-          expected: 'the same value in all of them',
-          change: `rename the variable, or remove job: '${job}'`,
-        });
-      }
-      variables[name] = value;
-    }
-  }
-  return variables;
 }
 
 /**

@@ -54,7 +54,7 @@ export class TaskJobs {
     let shared = this.sharedJobs.get(job);
     if (shared === undefined) {
       const tasks = [produce];
-      shared = { tasks, object: this.addJob(job, tasks, (parts) => combineTasks(this.path, this.plan, job, parts)) };
+      shared = { tasks, object: this.addJob(job, tasks, (parts) => combineTasks(this.plan, job, parts)) };
       this.sharedJobs.set(job, shared);
     } else {
       shared.tasks.push(produce);
@@ -71,11 +71,10 @@ export class TaskJobs {
     const produce = () => tasks.map((task) => task());
     const initialTask = combine(produce());
     const scheduled = initialTask.kind === TaskKind.CRON_JOB;
-    const combineCached = memoizeLast((parts: TaskPlan[]) => this.checkSameShape(name, initialTask, combine(parts)));
+    const combineCached = memoizeLast(combine);
     const currentTask = cachedWhileReading(() => combineCached(produce()));
     checkTaskName(this.path, this.plan, name, scheduled);
     this.checkNotComponentName(name);
-    this.checkNamespacedPermissions(initialTask);
     this.tasks.push(currentTask);
     const baseName = partName(this.plan, name);
 
@@ -176,32 +175,5 @@ export class TaskJobs {
       expected: 'a different name, because Services and policies would treat its pods as members',
       change: 'rename it',
     });
-  }
-
-  private checkNamespacedPermissions({ name, permissions = [] }: TaskPlan): void {
-    if (!permissions.some(({ clusterWide, namespaces }) => clusterWide || namespaces)) return;
-    refuse({
-      path: this.path,
-      what: `permissions of task ${name}`,
-      got: 'a permission outside of the namespace',
-      expected: "permissions in the workload's namespace",
-      change: 'move the permission to a component, or remove clusterWide and namespaces',
-    });
-  }
-
-  /** Returns the task. @throws if later declarations have changed which objects it needs */
-  private checkSameShape(name: string, initialTask: TaskPlan, task: TaskPlan): TaskPlan {
-    const describeShape = ({ kind, permissions, files, exclusive }: TaskPlan) =>
-      `${kind}${exclusive ? ', exclusive' : ''}, ${permissions?.length ? 'with' : 'without'} RBAC permissions, ${files.length ? 'with' : 'without'} files`;
-    if (task.name !== name || describeShape(task) !== describeShape(initialTask)) {
-      refuse({
-        path: this.path,
-        what: `task ${name}`,
-        got: `${task.name}: ${describeShape(task)}`,
-        expected: `${name}: ${describeShape(initialTask)}, as at the time when it was added`,
-        change: 'add a separate task',
-      });
-    }
-    return task;
   }
 }

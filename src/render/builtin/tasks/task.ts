@@ -73,9 +73,6 @@ export function taskJobSpec(
   scriptsConfigMapName: string,
 ): k8s.JobSpec {
   const part = `task ${task.name}`;
-  if (task.command.length === 0) {
-    refuse({ path, what: `command of ${part}`, got: 'none', expected: 'a command', change: 'set command' });
-  }
   const { secrets = [], configMaps = [], borrowed = [], secretVariables = [], variables, scratch, initCommand } = task;
   const usesApiServer = taskHasPermissions(task);
   const environment = { ...(usesApiServer && apiVariables(plan.site)), ...task.environment };
@@ -170,7 +167,7 @@ export function taskJobSpec(
   ];
   checkUniqueMounts(path, part, [], volumes, mounts);
   return {
-    ...failurePolicy(path, part, CONTAINER, task),
+    ...failurePolicy(CONTAINER, task),
     activeDeadlineSeconds: task.activeDeadlineSeconds,
     template: {
       metadata: {
@@ -215,7 +212,7 @@ export function taskJobSpec(
           ...(initContainer ? [initContainer] : []),
         ]),
         restartPolicy: 'Never',
-        securityContext: podSecurity(path, plan.site, part, task.runAsUser),
+        securityContext: podSecurity(plan.site, task.runAsUser),
         serviceAccountName: serviceAccountName(plan, serviceAccountOwner(plan, task)),
         volumes,
       }),

@@ -65,9 +65,7 @@ function componentFiles(path: string, plan: WorkloadPlan, component: ComponentPl
 
 /** Returns the files that restart the pods when they change. */
 export function filesThatRestartPods(path: string, plan: WorkloadPlan, component: ComponentPlan): Files {
-  const exemptNames = new Set(
-    (component.files ?? []).filter((file) => file.live || file.rolls === false).map((file) => file.name),
-  );
+  const exemptNames = new Set((component.files ?? []).filter((file) => file.rolls === false).map((file) => file.name));
   return Object.fromEntries(
     Object.entries(componentFiles(path, plan, component)).filter(([name]) => !exemptNames.has(name)),
   );

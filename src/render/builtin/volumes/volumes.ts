@@ -88,26 +88,12 @@ function sharedVolume({ name, claimName }: SharedVolumePlan, allMounts: SharedVo
  * Renders a hostPath volume. With the type `Directory`, the pod waits for the folder, and the kubelet creates no empty
  * one.
  */
-export function nodeFolderVolume({ name, source }: HostPathPlan): k8s.Volume {
+export function hostPathVolume({ name, source }: HostPathPlan): k8s.Volume {
   return { name, hostPath: { path: source, type: 'Directory' } };
 }
 
-export function nodeFolderMount({ name, path }: HostPathPlan): k8s.VolumeMount {
+export function hostPathMount({ name, path }: HostPathPlan): k8s.VolumeMount {
   return { name, mountPath: path, readOnly: true };
-}
-
-/** Checks that the claim is part of the plan, which defines its access mode. */
-export function checkSharedClaimsExist(path: string, plan: WorkloadPlan, component: ComponentPlan): void {
-  const claimNames = (plan.claims ?? []).map(({ name }) => name);
-  const unknownMount = (component.shared ?? []).find(({ claimName }) => !claimNames.includes(claimName));
-  if (unknownMount === undefined) return;
-  refuse({
-    path,
-    what: `shared volume ${unknownMount.name} of ${component.name}`,
-    got: `PVC "${unknownMount.claimName}"`,
-    expected: `one of the plan's: ${claimNames.join(', ') || 'it has none'}`,
-    change: 'add it to claims',
-  });
 }
 
 /**
@@ -158,21 +144,7 @@ export function volumeMount(volume: VolumePlan): k8s.VolumeMount {
 }
 
 /** The claim template, from which each member gets a claim. */
-export function claimTemplate(
-  path: string,
-  plan: WorkloadPlan,
-  component: ComponentPlan,
-  volume: VolumePlan,
-): k8s.PersistentVolumeClaim {
-  if (volume.bytes === undefined) {
-    refuse({
-      path,
-      what: `size of volume ${volume.name} of ${component.name}`,
-      got: 'none',
-      expected: 'a number of bytes, which persistent volumes need',
-      change: 'set bytes',
-    });
-  }
+export function claimTemplate(plan: WorkloadPlan, volume: VolumePlan): k8s.PersistentVolumeClaim {
   return {
     apiVersion: 'v1',
     kind: 'PersistentVolumeClaim',

@@ -56,7 +56,7 @@ export function k8ssandraRenderer(
         ...[
           ...clusterNetworkPolicies(plan, operator.namespaceName),
           ...serviceAccounts(plan),
-          clientService(path, plan),
+          clientService(plan),
           clusterResource(path, plan),
         ].map((manifest) => withClusterProtection(plan, manifest)),
         ...medusaObjects(plan),

@@ -157,13 +157,13 @@ export function roleEnvironment(
 }
 
 /** Renders the PVCs, the ServiceAccount, the files, the network policies and the monitoring of a training job. */
-export function supportingObjects(path: string, plan: WorkloadPlan, { component }: Training): Manifest[] {
+export function supportingObjects(plan: WorkloadPlan, { component }: Training): Manifest[] {
   return [
     ...sharedClaims(plan),
     ...componentServiceAccounts(plan, component),
     ...initStepRoles(plan, component),
     ...workingFilesConfigMaps(plan, component),
-    ...(component.ports.length > 0 ? [networkPolicy(path, plan, component, () => [])] : []),
+    ...(component.ports.length > 0 ? [networkPolicy(plan, component, () => [])] : []),
     ...monitoringObjects(plan),
   ];
 }

@@ -1,14 +1,12 @@
 import { App, Chart } from 'cdk8s';
 import {
   Audience,
-  ComponentKind,
   EndpointPlan,
   EndpointRole,
   ExposureType,
   ExposurePlan,
   MemberSelection,
   SitePlan,
-  UpdateStrategy,
   WorkloadPlan,
 } from '../../../../src/core/plan';
 import { Platform } from '../../../../src/core/platform';
@@ -173,40 +171,6 @@ test.each([
       },
     ),
     'annotation networking.gke.io/load-balancer-type of endpoint outside: got "External", expected "Internal"',
-  ],
-  [
-    'an address for each pod of a component without ordinals',
-    (() => {
-      const plan = exposed(balanced());
-      const alike = {
-        ...plan.components[1],
-        kind: ComponentKind.DEPLOYMENT,
-        volumes: [],
-        update: { strategy: UpdateStrategy.SURGE },
-      };
-      return { ...plan, components: [plan.components[0], alike] };
-    })(),
-    'role of endpoint outside: got each of a Deployment component selected by ordinal',
-  ],
-  [
-    'an address for each member that is not selected by its ordinal',
-    exposed(balanced(), { selectedBy: MemberSelection.ALL }),
-    'role of endpoint outside: got each selected by all, exposed',
-  ],
-  [
-    'an address for each member of an endpoint that is not exposed',
-    exposed(balanced(), { exposure: undefined }),
-    'role of endpoint outside: got each selected by ordinal, not exposed',
-  ],
-  [
-    'a port that is closed for external clients',
-    exposed(balanced(), { component: 'controller', port: 'controller' }),
-    'endpoint outside: got the exposed port controller with the audience peers',
-  ],
-  [
-    'a port that does not exist',
-    exposed(balanced(), { port: 'x' }),
-    'endpoint outside: got port "x" of component "broker"',
   ],
   [
     'a name that is too long only for the last member',

@@ -39,14 +39,3 @@ test('a component without ports has no policy', () => {
     'events-controller',
   ]);
 });
-
-test('a peer that is no component is refused', () => {
-  const plan = kafka();
-  const components = plan.components.map((component) => ({
-    ...component,
-    ports: [{ name: 'x', containerPort: 1, audience: Audience.PEERS, peers: ['proxy'] }],
-  }));
-  expect(() => workload({ ...plan, components, endpoints: [] })).toThrow(
-    'chart: peers of port x of controller: got "proxy", expected one of controller, broker',
-  );
-});

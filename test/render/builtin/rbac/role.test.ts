@@ -1,5 +1,5 @@
 import { App, Chart } from 'cdk8s';
-import { ApiPermission, TaskKind, WorkloadPlan } from '../../../../src/core/plan';
+import { ApiPermission, WorkloadPlan } from '../../../../src/core/plan';
 import { BuiltinWorkload } from '../../../../src/render/builtin/builtin-workload';
 import { cache } from '../../../fixtures/plans';
 
@@ -59,22 +59,4 @@ test('a permission can list the namespace of the workload beside others', () => 
   expect(
     rights([{ ...secrets, namespaces: [namespaceName, 'till'] }]).filter((line) => line.startsWith('Role ')),
   ).toEqual([`Role ${namespaceName}/${own} secrets`, `Role till/${abroad} secrets`]);
-});
-
-test('a task with permissions outside of its namespace is refused', () => {
-  const workload = new BuiltinWorkload(new Chart(new App(), 'chart'), cache());
-  expect(() =>
-    workload.addTask('copy', () => ({
-      name: 'copy',
-      kind: TaskKind.JOB,
-      image: 'a',
-      command: [],
-      runAsUser: 1,
-      memoryBytes: 1,
-      files: [],
-      permissions: [{ ...secrets, clusterWide: true }],
-    })),
-  ).toThrow(
-    "permissions of task copy: got a permission outside of the namespace, expected permissions in the workload's namespace",
-  );
 });

@@ -159,13 +159,6 @@ test('the network policy admits a task to the ports that it uses', () => {
 
 describe('a task is refused with', () => {
   test.each<[string, Partial<TaskPlan>, string]>([
-    ['the user root', { runAsUser: 0 }, 'user of task users: got 0, expected a number of 1 or more'],
-    ['no command', { command: [] }, 'command of task users: got none'],
-    [
-      '0 as a fatal exit code',
-      { fatalExitCodes: [0] },
-      'fatalExitCodes of task users: got 0, expected whole numbers from 1 to 255',
-    ],
     ['a file in a folder', { files: [{ name: 'a/b', content: '' }] }, 'file of task users: got "a/b"'],
     [
       'two files with the same name',
@@ -212,16 +205,6 @@ describe('a task is refused with', () => {
       'name of the Job: got',
     );
   });
-
-  test('another schedule at synthesis', () => {
-    const { chart, workload } = setup();
-    let kind = TaskKind.JOB;
-    workload.addTask('users', () => task({ kind }));
-    kind = TaskKind.CRON_JOB;
-    expect(() => chart.toJson()).toThrow(
-      'task users: got users: CronJob, without RBAC permissions, with files, expected users: Job, without RBAC permissions, with files',
-    );
-  });
 });
 
 test('each run of an exclusive task can read its own name and the name of the newest run, which changes while it runs', () => {
@@ -265,14 +248,4 @@ test.each<[string, Partial<TaskPlan>]>([
     workload.addTask('moves', () => task({ name: 'moves', exclusive: true, ...change }));
     chart.toJson();
   }).toThrow('environment variable CURRENT_TASK of task moves: it must not be set');
-});
-
-test('a task can not change at synthesis whether it is exclusive', () => {
-  const { chart, workload } = setup();
-  let exclusive = true;
-  workload.addTask('moves', () => task({ name: 'moves', exclusive }));
-  exclusive = false;
-  expect(() => chart.toJson()).toThrow(
-    'task moves: got moves: Job, without RBAC permissions, with files, expected moves: Job, exclusive, without RBAC permissions, with files',
-  );
 });

@@ -89,7 +89,7 @@ export function clusterResource(path: string, plan: WorkloadPlan): Manifest {
           pods: podMetadata(path, plan),
         },
         podPriorityClassName: priorityClassName,
-        podSecurityContext: podSecurity(path, plan.site, node.name, node.runAsUser),
+        podSecurityContext: podSecurity(plan.site, node.runAsUser),
         racks: racks(plan),
         readOnlyRootFilesystem: true,
         resources: withContainerLimits(plan.site, resourceRequirements(node.resources)),
@@ -108,7 +108,7 @@ export function clusterResource(path: string, plan: WorkloadPlan): Manifest {
         tolerations,
       },
       medusa: medusaSpec(plan),
-      reaper: reaperSpec(path, plan),
+      reaper: reaperSpec(plan),
     },
   };
 }

@@ -23,8 +23,8 @@ const ingressRule = (from: k8s.NetworkPolicyPeer[], ...ports: number[]): k8s.Net
 });
 
 /** Renders the Service for clients, with the same name and port as on built-in objects. */
-export function clientService(path: string, plan: WorkloadPlan): k8s.Service {
-  const [service] = clientServices(path, plan);
+export function clientService(plan: WorkloadPlan): k8s.Service {
+  const [service] = clientServices(plan);
   return {
     ...service,
     spec: {

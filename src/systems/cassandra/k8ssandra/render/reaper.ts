@@ -49,7 +49,7 @@ function podMetadata(plan: WorkloadPlan): object | undefined {
 }
 
 /** Renders the field `reaper` of the K8ssandraCluster. Source: apis/reaper/v1alpha1/reaper_types.go. */
-export function reaperSpec(path: string, plan: WorkloadPlan): object | undefined {
+export function reaperSpec(plan: WorkloadPlan): object | undefined {
   if (!needsReaper(plan)) return undefined;
   const [{ pod, volumes = [] }] = plan.components;
   const { affinity, nodeSelector = {}, tolerations } = podSpecAdditions(pod);
@@ -69,7 +69,7 @@ export function reaperSpec(path: string, plan: WorkloadPlan): object | undefined
     initContainerResources: plan.site.admission?.limits && resources(),
     initContainerSecurityContext: containerSecurity(),
     metadata: podMetadata(plan),
-    podSecurityContext: podSecurity(path, plan.site, REAPER, USER_ID),
+    podSecurityContext: podSecurity(plan.site, USER_ID),
     resources: resources(),
     securityContext: containerSecurity(),
     // With its own volume, Reaper needs no keyspace and no connection for CQL.

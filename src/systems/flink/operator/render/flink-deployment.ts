@@ -70,7 +70,7 @@ export function flinkDeployment(path: string, plan: WorkloadPlan, operator: Flin
   return [
     ...sharedClaims(plan),
     ...workingFilesConfigMaps(plan, leader),
-    ...[leader, worker].flatMap((component) => rbacAndNetworkPolicy(path, plan, component)),
+    ...[leader, worker].flatMap((component) => rbacAndNetworkPolicy(plan, component)),
     ...operatorIngressPolicy(plan, leader, operator.operatorNamespace),
     ...stateGuardConfigMap(plan, leader, worker),
     {
@@ -104,7 +104,7 @@ export function flinkDeployment(path: string, plan: WorkloadPlan, operator: Flin
         },
       },
     },
-    ...podDisruptionBudgets(path, plan, worker, operator.standalone, isAutoscaled(settings)),
+    ...podDisruptionBudgets(plan, worker, operator.standalone, isAutoscaled(settings)),
     ...monitoringObjects(plan, isAutoscaled(settings) ? worker : undefined),
   ];
 }
@@ -128,11 +128,11 @@ function memoryLimitSettings(role: string, { resources }: ComponentPlan): Record
   return { [`kubernetes.${role}.memory.limit-factor`]: String(memoryBytes / memoryRequestBytes) };
 }
 
-function rbacAndNetworkPolicy(path: string, plan: WorkloadPlan, component: ComponentPlan): Manifest[] {
+function rbacAndNetworkPolicy(plan: WorkloadPlan, component: ComponentPlan): Manifest[] {
   return [
     ...componentServiceAccounts(plan, component),
     ...((component.permissions ?? []).length > 0 ? componentRoles(plan, component) : []),
-    ...(component.ports.length > 0 ? [networkPolicy(path, plan, component, () => [])] : []),
+    ...(component.ports.length > 0 ? [networkPolicy(plan, component, () => [])] : []),
   ];
 }
 
@@ -154,7 +154,6 @@ function standbyWorkerSettings({ groups }: WorkloadPlan, worker: ComponentPlan):
  * would block drains.
  */
 function podDisruptionBudgets(
-  path: string,
   plan: WorkloadPlan,
   worker: ComponentPlan,
   standalone: boolean,
@@ -163,7 +162,7 @@ function podDisruptionBudgets(
   const hasKnownPodCount = ({ components }: PdbPlan) => standalone || !autoscaled || !components.includes(worker.name);
   const canUseMaxUnavailable = (component: ComponentPlan) =>
     hasScalableOwner(component) && (standalone || component.name !== worker.name);
-  return plan.pdbs.filter(hasKnownPodCount).map((pdb) => podDisruptionBudget(path, plan, pdb, canUseMaxUnavailable));
+  return plan.pdbs.filter(hasKnownPodCount).map((pdb) => podDisruptionBudget(plan, pdb, canUseMaxUnavailable));
 }
 
 /**

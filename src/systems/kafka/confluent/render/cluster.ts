@@ -40,7 +40,7 @@ export function confluentCluster(path: string, plan: WorkloadPlan, operator: Con
     kraftController(path, plan, controllers, operator),
     kafkaResource(path, plan, brokers, operator),
     protect(restClass(plan)),
-    clientService(path, plan),
+    clientService(plan),
     ...monitoringObjects(plan),
   ];
 }
@@ -104,8 +104,8 @@ function kafkaResource(
  * The Service of built-in objects, without the port for passwords. It uses a port number, because the operator's ports
  * have other names.
  */
-function clientService(path: string, plan: WorkloadPlan): k8s.Service {
-  const [service] = clientServices(path, {
+function clientService(plan: WorkloadPlan): k8s.Service {
+  const [service] = clientServices({
     ...plan,
     endpoints: plan.endpoints.filter(({ port }) => port === CLIENTS_LISTENER.portName),
   });

@@ -112,7 +112,7 @@ function podTemplate(path: string, plan: WorkloadPlan, component: ComponentPlan)
     annotations: mergePodAnnotations(path, name, scrapeAnnotationsForPort(plan, PORTS.metrics), pod),
     envVars: orNone(addedVariables(pod)),
     labels: mergePodLabels(path, name, selectorLabels(plan, name), pod),
-    podSecurityContext: podSecurity(path, plan.site, name, runAsUser),
+    podSecurityContext: podSecurity(plan.site, runAsUser),
     priorityClassName,
     resources: withContainerLimits(plan.site, resourceRequirements(component.resources)),
     // it is not known whether the image works with a read-only root file system

@@ -33,7 +33,7 @@ export function strimziCluster(
     ...[freeSpaceScripts(plan), ...pools].map(protect),
     ...(hasCruiseControl(plan) ? rebalanceTemplate(plan) : []),
     protect(kafkaResource(path, version, plan, pools, topicCopies)),
-    ...clientServices(path, plan).map((service) => withBrokerSelector(plan, service)),
+    ...clientServices(plan).map((service) => withBrokerSelector(plan, service)),
     ...metricsObjects(plan, { [STRIMZI_CLUSTER_LABEL]: plan.name, 'strimzi.io/kind': 'Kafka' }),
   ];
 }

@@ -27,7 +27,7 @@ export function strimziListeners(path: string, version: string, plan: WorkloadPl
   );
   const ownPods = { [STRIMZI_CLUSTER_LABEL]: plan.name, 'strimzi.io/kind': 'Kafka' };
   return onePerPort.map((endpoint) => {
-    const { port } = resolveEndpointTarget(path, plan, endpoint);
+    const { port } = resolveEndpointTarget(plan, endpoint);
     const exposed = plan.endpoints.filter((other) => other.port === endpoint.port && other.exposure);
     return {
       authentication: AUTHENTICATION[endpoint.credentials],
@@ -59,7 +59,7 @@ function internalConfiguration({ name, namespaceName, site }: WorkloadPlan): any
 function externalConfiguration(path: string, version: string, plan: WorkloadPlan, endpoints: EndpointPlan[]): any {
   const bootstrap = endpoints.find(({ role }) => role !== EndpointRole.EACH)!;
   const perBroker = endpoints.find(({ role }) => role === EndpointRole.EACH)!;
-  const { component } = resolveEndpointTarget(path, plan, perBroker);
+  const { component } = resolveEndpointTarget(plan, perBroker);
   const { type, host, nodePort, loadBalancerClass, sourceRanges } = bootstrap.exposure!;
   const hostTemplate = perBroker.exposure!.host.replace('{ordinal}', '{nodeId}');
   if (type === ExposureType.ROUTE) return { bootstrap: { host }, hostTemplate };

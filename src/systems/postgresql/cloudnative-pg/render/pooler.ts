@@ -63,7 +63,7 @@ export function poolerObjects(path: string, plan: WorkloadPlan, principals: () =
   const containerResources = () => withContainerLimits(plan.site, resourceRequirements(pooler.resources));
   const pdbs = plan.pdbs
     .filter(({ components }) => components.includes(POOLER))
-    .map((pdb) => podDisruptionBudget(path, plan, pdb));
+    .map((pdb) => podDisruptionBudget(plan, pdb));
   return [
     {
       apiVersion: API_VERSION,

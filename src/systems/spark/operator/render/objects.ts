@@ -39,7 +39,7 @@ export function sparkObjects(path: string, plan: WorkloadPlan, usesVolcano: bool
     ...plan.components.flatMap((component) => [
       ...componentServiceAccounts(plan, component),
       ...componentRoles(plan, component),
-      networkPolicy(path, plan, component, () => []),
+      networkPolicy(plan, component, () => []),
     ]),
     ...monitoringObjects(withSparkUiPortName(plan, driver)),
     applicationResource(path, plan, driver, executor, usesVolcano),

@@ -3,6 +3,7 @@ import { SuccessPolicy, RolePlan, WorkloadPlan } from '../../../../core/plan';
 import { riskAnnotations } from '../../../../render/builtin/annotations/accepted-risks';
 import { componentFailureRules, failurePolicy } from '../../../../render/builtin/jobs/job';
 import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
+import { checkExitCodes } from '../../../../render/builtin/plan-check';
 import { withFlavors } from '../../../../render/queue-flavors';
 import { queueLabels } from '../../../../render/queue-labels';
 import { JOB_SET } from '../abilities';
@@ -46,6 +47,7 @@ export function jobSetSpec(
     ranks,
     maxRestarts,
   } = training;
+  checkExitCodes(path, training.component);
   const counting = componentFailureRules(training.component);
   const addresses = { firstHost: podHostName(plan, ranks.roles[0], 0), service: plan.name };
   const fatalExitRules = counting.fatalExitCodes?.length
@@ -78,7 +80,7 @@ export function jobSetSpec(
         template: {
           metadata: labels && { labels },
           spec: {
-            ...failurePolicy(path, role.name, name, { ...counting, backoffLimit: 0 }),
+            ...failurePolicy(name, { ...counting, backoffLimit: 0 }),
             activeDeadlineSeconds: deadlineSeconds ?? undefined,
             completionMode: 'Indexed',
             completions: role.replicas,
@@ -108,7 +110,7 @@ export function jobSet(path: string, plan: WorkloadPlan, operatorName: string): 
   checkJobSetNames(path, plan, training);
   const baseMetadata = objectMetadata(plan, plan.name, training.component.name, riskAnnotations(plan));
   return [
-    ...supportingObjects(path, plan, training),
+    ...supportingObjects(plan, training),
     withFlavors(path, plan, {
       apiVersion: 'jobset.x-k8s.io/v1alpha2',
       kind: 'JobSet',

@@ -38,7 +38,7 @@ export function trainJob(path: string, plan: WorkloadPlan, operatorName: string)
   const spec = { mlPolicy: { numNodes: replicas, torch: {} }, template: { spec: template } };
   const runtime = `${plan.name}-${contentHash(spec, HASH_LENGTH)}`;
   return [
-    ...supportingObjects(path, plan, training),
+    ...supportingObjects(plan, training),
     {
       apiVersion: API_VERSION,
       kind: 'TrainingRuntime',

@@ -33,7 +33,7 @@ export function volcanoJob(path: string, plan: WorkloadPlan, operatorName: strin
   checkDerivedNameLength(path, plan, 'pod', (jobName) => `${jobName}-${longest.name}-${longest.replicas - 1}`);
   const baseMetadata = objectMetadata(plan, plan.name, component.name, riskAnnotations(plan));
   return [
-    ...supportingObjects(path, plan, training),
+    ...supportingObjects(plan, training),
     {
       apiVersion: 'batch.volcano.sh/v1alpha1',
       kind: 'Job',

@@ -50,7 +50,7 @@ export function pyTorchJob(
   const workers = elastic ? component.replicas : component.replicas - 1;
   const baseMetadata = objectMetadata(plan, plan.name, component.name, riskAnnotations(plan));
   return [
-    ...supportingObjects(path, plan, training),
+    ...supportingObjects(plan, training),
     withFlavors(path, plan, {
       apiVersion: 'kubeflow.org/v1',
       kind: 'PyTorchJob',

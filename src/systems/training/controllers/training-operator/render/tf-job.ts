@@ -26,7 +26,7 @@ export function tfJob(path: string, plan: WorkloadPlan, operatorName: string, ga
   const endsWithChief = component.job?.successPolicy === SuccessPolicy.FIRST;
   const baseMetadata = objectMetadata(plan, plan.name, component.name, riskAnnotations(plan));
   return [
-    ...supportingObjects(path, plan, training),
+    ...supportingObjects(plan, training),
     withFlavors(path, plan, {
       apiVersion: 'kubeflow.org/v1',
       kind: 'TFJob',
