@@ -1,8 +1,8 @@
 import { IConstruct } from 'constructs';
-import { declaredContents } from './cluster/declared-contents';
+import { declaredContents, DatabaseFacts, TopicFacts, UserFacts } from './cluster/declared-contents';
 import { holdsData } from '../core/guarantees/groups';
 import { refuse } from '../core/guarantees/message';
-import { AcceptedRisk, Credentials, GuaranteeFacts, ObjectStoreKind } from '../core/plan';
+import { AcceptedRisk, GuaranteeFacts, ObjectStoreKind } from '../core/plan';
 import { PlannedWorkload } from '../render/planned-workload';
 import { formatObject } from '../render/written-objects';
 
@@ -64,34 +64,6 @@ export interface BackupFacts {
    * @default - none
    */
   readonly drill?: DrillFacts;
-}
-
-/** A declared database of PostgreSQL, or a keyspace of Cassandra. */
-export interface DatabaseFacts {
-  /** Its name in the system. */
-  readonly name: string;
-  /** The declared extensions. */
-  readonly extensions: string[];
-}
-
-/** A declared topic of Kafka. */
-export interface TopicFacts {
-  /** Its name in Kafka. */
-  readonly name: string;
-  /** The number of partitions. */
-  readonly partitions: number;
-  /** The number of copies of each partition. */
-  readonly replicationFactor: number;
-  /** The declared settings, such as `retention.ms`. */
-  readonly config: Record<string, string>;
-}
-
-/** A user that the program or one of its grants declares. */
-export interface UserFacts {
-  /** The name under which it is declared. */
-  readonly name: string;
-  /** How it logs in. */
-  readonly credentials: Credentials;
 }
 
 /**

@@ -90,10 +90,15 @@ test('no file imports itself through other files', () => {
   expect(inCycles(importsOfFiles())).toEqual([]);
 });
 
-test('the files of the commands have no cycle of types either', () => {
-  const ofCommands = [...importsOfFiles({ withTypes: true })].filter(([file]) => CODE_OF_COMMANDS.test(file));
-  expect(ofCommands.length).toBeGreaterThan(400);
-  expect(inCycles(new Map(ofCommands))).toEqual([]);
+test('no file imports its own types through other files', () => {
+  // The props of a job name the job's class, because `after` takes another job.
+  const isAfter = (file: string, other: string) =>
+    /(batch-job|training)-props\.ts$/.test(file) && /(batch|training)-job\.ts$/.test(other);
+  const imports = [...importsOfFiles({ withTypes: true })].map(
+    ([file, others]) => [file, others.filter((other) => !isAfter(file, other))] as const,
+  );
+  expect(imports.length).toBeGreaterThan(1000);
+  expect(inCycles(new Map(imports))).toEqual([]);
 });
 
 test('other commands use the model of systems, and not the command survives', () => {

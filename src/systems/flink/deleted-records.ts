@@ -2,7 +2,7 @@ import { FlinkLogLevel, FlinkOptions } from './flink-options';
 import { SHADED_PACKAGE } from './kafka-connector';
 import { refuse } from '../../core/guarantees/message';
 import { ComponentPlan } from '../../core/plan';
-import { StreamRequest } from '../../workloads/stream/stream-application';
+import { StreamRequest } from '../../workloads/stream/stream-request';
 
 /*
  * Stops a job that would skip records which Kafka has deleted.

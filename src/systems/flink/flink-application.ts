@@ -25,8 +25,8 @@ import {
   readPythonSources,
   withPythonProgram,
 } from '../../workloads/files/python-program';
-import { IStreamApplication, StreamRequest } from '../../workloads/stream/stream-application';
-import { StreamProcessorProps } from '../../workloads/stream/stream-processor-props';
+import { StreamProcessorProps, IStreamApplication } from '../../workloads/stream/stream-processor-props';
+import { StreamRequest } from '../../workloads/stream/stream-request';
 
 const SCRIPT_PATH = /^(\/[\w.+-]+)+\.(py|zip)$/;
 const PROGRAM = /^[\w./+-]+$/;

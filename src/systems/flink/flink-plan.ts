@@ -88,7 +88,7 @@ import { GIB, MIB } from '../../core/props/bytes';
 import { checkImage } from '../../core/props/image';
 import { checkNoSecretInArguments } from '../../core/props/program';
 import { resolveDiskBytes, requestedCpuMillis, resolveResources, processMemory } from '../../core/props/resources';
-import { StreamRequest } from '../../workloads/stream/stream-application';
+import { StreamRequest } from '../../workloads/stream/stream-request';
 
 /**
  * The plan of a Flink application: leaders (JobManagers), of which one is active and the others are standbys, and

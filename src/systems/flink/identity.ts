@@ -1,7 +1,7 @@
 import { createHash } from 'crypto';
 import { refuse } from '../../core/guarantees/message';
 import { MAX_SAVEPOINT_NAME_LENGTH } from '../../workloads/stream/savepoint-name';
-import { StreamRequest } from '../../workloads/stream/stream-application';
+import { StreamRequest } from '../../workloads/stream/stream-request';
 
 /** These names must never change: docs/reference/identity.md. */
 export const LEADER = 'leader';

@@ -2,7 +2,7 @@ import { deletedRecordsGuard } from './deleted-records';
 import { FlinkLogLevel, FlinkOptions } from './flink-options';
 import { strippedScript } from './scripts';
 import { ComponentPlan, FilePlan } from '../../core/plan';
-import { StreamRequest } from '../../workloads/stream/stream-application';
+import { StreamRequest } from '../../workloads/stream/stream-request';
 
 const LOG_FILE = 'log4j-console.properties';
 

@@ -3,7 +3,7 @@ import { FlinkStateStore } from './state';
 import { refuse } from '../../core/guarantees/message';
 import { withoutUndefined } from '../../core/plan/absent';
 import { SavepointRequest } from '../../workloads/stream/savepoint';
-import { StreamRequest } from '../../workloads/stream/stream-application';
+import { StreamRequest } from '../../workloads/stream/stream-request';
 import { StreamProcessorProps } from '../../workloads/stream/stream-processor-props';
 
 /*

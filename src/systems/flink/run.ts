@@ -3,7 +3,7 @@ import { FACTS_FILE, haClusterId, deriveJobId, leaderName, emptySavepointPath, f
 import { FlinkStateStore } from './state';
 import { refuse } from '../../core/guarantees/message';
 import { FilePlan, FlowDirection, ApiPermission, ProgramPlan } from '../../core/plan';
-import { StreamRequest } from '../../workloads/stream/stream-application';
+import { StreamRequest } from '../../workloads/stream/stream-request';
 
 /*
  * The parts of the plan with which a run finds the state that it starts from.

@@ -5,7 +5,7 @@ import { strippedScript } from './scripts';
 import { FlinkStateStore } from './state';
 import { Duty, TaskPlan, TaskKind } from '../../core/plan';
 import { SavepointRequest } from '../../workloads/stream/savepoint';
-import { StreamRequest } from '../../workloads/stream/stream-application';
+import { StreamRequest } from '../../workloads/stream/stream-request';
 
 /** The exit code of the script if another attempt can't succeed. */
 const REFUSED_EXIT_CODE = 3;

@@ -18,7 +18,7 @@ import { Rule } from '../../core/guarantees/rule';
 import { Delivery } from '../../core/plan';
 import { embedsPassword } from '../../core/props/embedded-password';
 import { settingNameHint } from '../../core/props/hint-code';
-import { StreamRequest } from '../../workloads/stream/stream-application';
+import { StreamRequest } from '../../workloads/stream/stream-request';
 
 /**
  * Flink's configuration: https://nightlies.apache.org/flink/flink-docs-stable/docs/deployment/config/

@@ -3,7 +3,7 @@ import { ClaimPlan, ComponentPlan, ObjectStoreKind, ObjectStoreRequest, SecretVa
 import { withoutUndefined } from '../../core/plan/absent';
 import { AZURE_CLIENT_ID } from '../../core/platform/azure-identity';
 import { SharedVolumeRequest, StoreRequest } from '../../core/store/store';
-import { StreamRequest } from '../../workloads/stream/stream-application';
+import { StreamRequest } from '../../workloads/stream/stream-request';
 
 /** The mount path of a shared volume. */
 const VOLUME_PATH = '/var/lib/flink/state';

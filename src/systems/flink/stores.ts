@@ -14,7 +14,7 @@ import {
   storeMount,
 } from '../../core/store/store-mounts';
 import { ObjectStore } from '../../workloads/store/object-store';
-import { StreamRequest } from '../../workloads/stream/stream-application';
+import { StreamRequest } from '../../workloads/stream/stream-request';
 import { StreamProcessorProps } from '../../workloads/stream/stream-processor-props';
 
 /** The access of leaders and workers to all stores: that of the state, and those in `reads` and `writes`. */

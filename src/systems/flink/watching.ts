@@ -8,7 +8,7 @@ import { MetricsRequest } from '../../core/metrics/metrics';
 import { warnOfMissingDashboard } from '../../core/metrics/panels';
 import { AlertPlan, AlertSeverity, ComponentPlan, MonitoringPlan } from '../../core/plan';
 import { laggingAlert } from '../../workloads/stream/alerts';
-import { StreamRequest } from '../../workloads/stream/stream-application';
+import { StreamRequest } from '../../workloads/stream/stream-request';
 
 /**
  * The alerts of a processor. They use the metrics of Flink's Prometheus reporter:

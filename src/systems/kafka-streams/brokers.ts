@@ -2,7 +2,7 @@ import { FlowServer } from '../../core/flow/flow-server';
 import { refuse } from '../../core/guarantees/message';
 import { formatEnumConstant } from '../../core/guarantees/words';
 import { ConflictPlan, Delivery, Failure, FlowDirection, FlowEnd } from '../../core/plan';
-import { StreamRequest } from '../../workloads/stream/stream-application';
+import { StreamRequest } from '../../workloads/stream/stream-request';
 
 /*
  * A Kafka Streams program is a client of one Kafka cluster, which holds its sources, its sinks, its state and its

@@ -43,7 +43,7 @@ import { checkImage } from '../../core/props/image';
 import { imageName, IMAGES } from '../../core/props/known-images';
 import { propertiesFile } from '../../core/props/properties-file';
 import { formatValue, checkWholeNumber } from '../../core/props/values';
-import { StreamRequest } from '../../workloads/stream/stream-application';
+import { StreamRequest } from '../../workloads/stream/stream-request';
 
 const POD_PLACEHOLDER = '{cdk8s-data:pod}';
 /**

@@ -7,7 +7,7 @@ import { GIB, MIB } from '../../core/props/bytes';
 import { stringListCode } from '../../core/props/hint-code';
 import { requestedCpuMillis, resolveResources, resolveMemoryRequest } from '../../core/props/resources';
 import { formatValue } from '../../core/props/values';
-import { StreamRequest } from '../../workloads/stream/stream-application';
+import { StreamRequest } from '../../workloads/stream/stream-request';
 
 /**
  * The most memory of a store in one task: a block cache of 50 MiB and three write buffers of 16 MiB (RocksDBStore

@@ -8,7 +8,7 @@ import { ComponentPlan } from '../../core/plan';
 import { checkImage } from '../../core/props/image';
 import { imageName, IMAGES } from '../../core/props/known-images';
 import { strippedScriptReader } from '../../core/script/script-folder';
-import { StreamRequest } from '../../workloads/stream/stream-application';
+import { StreamRequest } from '../../workloads/stream/stream-request';
 
 const readScript = strippedScriptReader(join(__dirname, 'scripts'));
 

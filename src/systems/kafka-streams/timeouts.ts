@@ -5,7 +5,7 @@ import { refuse } from '../../core/guarantees/message';
 import { Delivery, FlowEnd } from '../../core/plan';
 import { parseDurationMillis, nearestWholeNumber } from '../../core/props/hint-code';
 import { formatValue } from '../../core/props/values';
-import { StreamRequest } from '../../workloads/stream/stream-application';
+import { StreamRequest } from '../../workloads/stream/stream-request';
 
 export const COMMIT_INTERVAL_KEY = 'commit.interval.ms';
 export const TRANSACTION_TIMEOUT_KEY = 'producer.transaction.timeout.ms';

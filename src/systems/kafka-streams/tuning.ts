@@ -8,7 +8,7 @@ import { WarningId } from '../../core/guarantees/warning-ids';
 import { Delivery, Failure, ResourcePlan } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
 import { variableNames } from '../../core/props/pod';
-import { StreamRequest } from '../../workloads/stream/stream-application';
+import { StreamRequest } from '../../workloads/stream/stream-request';
 
 /** A pod needs some seconds to stop, to be created again, and to start Java. */
 const MIN_RESTART_MS = 30_000;

@@ -16,7 +16,7 @@ import { MetricsRequest } from '../../core/metrics/metrics';
 import { warnOfMissingDashboard } from '../../core/metrics/panels';
 import { AlertSeverity, ComponentPlan, MonitoringPlan } from '../../core/plan';
 import { crashLoopingAlert, laggingAlert, StreamAlert, stuckPodsQuery } from '../../workloads/stream/alerts';
-import { StreamRequest } from '../../workloads/stream/stream-application';
+import { StreamRequest } from '../../workloads/stream/stream-request';
 
 /** The page with the runbooks. The anchor is the alert's name in lower case. */
 const RUNBOOKS = manualPageUrl('kafka-streams/README.md');

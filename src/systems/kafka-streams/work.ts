@@ -2,7 +2,7 @@ import { KafkaStreamsOptions } from './kafka-streams-options';
 import { refuse } from '../../core/guarantees/message';
 import { Domain, Failure, PlacementPlan } from '../../core/plan';
 import { checkWholeNumber } from '../../core/props/values';
-import { StreamRequest } from '../../workloads/stream/stream-application';
+import { StreamRequest } from '../../workloads/stream/stream-request';
 
 /** The numbers of pods, stream threads, state stores and standby replicas of a program. */
 export interface WorkDistribution {

@@ -10,5 +10,6 @@ export * from './postgres-options';
 export * from './postgres-schema';
 export * from './postgres-user';
 export { PostgresVersion } from './postgres-version';
+export type { PostgresSiteOptions } from './sites/declared-site';
 export * from './sites/postgres-primary';
 export * from './sites/postgres-sites';

@@ -15,7 +15,7 @@ import { IBatchApplication } from '../../workloads/batch';
 import { BatchRequest } from '../../workloads/batch/batch-application';
 import { findScriptInFiles, withPythonProgram } from '../../workloads/files/python-program';
 import { IStreamApplication, StreamProcessorProps } from '../../workloads/stream';
-import { StreamRequest } from '../../workloads/stream/stream-application';
+import { StreamRequest } from '../../workloads/stream/stream-request';
 
 /**
  * A program on Apache Spark 3.5 or later, for a `BatchJob` or, with Structured Streaming, for a `StreamProcessor`. Each

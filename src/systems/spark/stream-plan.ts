@@ -10,7 +10,7 @@ import { ComponentKind, Failure, GroupPlan, LossEffect, Takeover, UpdateStrategy
 import { checkPodsProp } from '../../core/props/pod';
 import { storeMount } from '../../core/store/store-mounts';
 import { StreamProcessorProps } from '../../workloads/stream';
-import { StreamRequest } from '../../workloads/stream/stream-application';
+import { StreamRequest } from '../../workloads/stream/stream-request';
 
 /** Platforms that delete the Node object of a machine that is gone. */
 const PLATFORMS_DELETING_LOST_NODES = ['aks', 'eks', 'gke'];

@@ -9,7 +9,7 @@ import { AlertPlan, AlertSeverity, MonitoringPlan } from '../../core/plan';
 import { starterName } from '../../render/builtin/names';
 import { BatchRequest } from '../../workloads/batch/batch-application';
 import { crashLoopingAlert, laggingAlert, stuckPodsQuery } from '../../workloads/stream/alerts';
-import { StreamRequest } from '../../workloads/stream/stream-application';
+import { StreamRequest } from '../../workloads/stream/stream-request';
 
 /*
  * The metrics and alerts of Spark. The alerts read the driver's PrometheusServlet

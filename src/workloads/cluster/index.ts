@@ -6,6 +6,7 @@ export * from './cluster-props';
 export * from './data-cluster';
 export { DataStorage } from './data-storage';
 export type { PersistentStorageOptions } from './data-storage';
+export type { DatabaseFacts, TopicFacts, UserFacts } from './declared-contents';
 export * from './drill-options';
 export * from './existing/existing-props';
 export { ServerCa } from './existing/server-ca';

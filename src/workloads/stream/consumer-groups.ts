@@ -1,6 +1,6 @@
 import { IConstruct } from 'constructs';
 import { isSameKafkaAddress } from './kafka-address';
-import { StreamRequest } from './stream-application';
+import { StreamRequest } from './stream-request';
 import { FlowOptions } from '../../core/flow/flow-client';
 import { refuseUnlessAccepted } from '../../core/guarantees/named-violations';
 import { Rule } from '../../core/guarantees/rule';

@@ -1,6 +1,5 @@
 export { Savepoint } from './savepoint';
 export type { SavepointOptions } from './savepoint';
-export type { IStreamApplication } from './stream-application';
 export type { StreamGuarantees } from './stream-guarantees';
 export * from './stream-processor';
 export * from './stream-processor-props';

@@ -1,4 +1,4 @@
-import { StreamRequest } from './stream-application';
+import { StreamRequest } from './stream-request';
 import { StreamProcessorProps } from './stream-processor-props';
 import { refuse } from '../../core/guarantees/message';
 import { checkWholeSeconds } from '../../core/props/values';

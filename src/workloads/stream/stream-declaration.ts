@@ -1,6 +1,7 @@
 import { withPodsOnOneNode } from './one-node';
-import { IStreamApplication, StreamRequest } from './stream-application';
+import { StreamRequest } from './stream-request';
 import { withDefaultDelivery } from './stream-guarantees';
+import { IStreamApplication } from './stream-processor-props';
 import { ISink, Sink } from '../../core/flow';
 import { Declaration, PropEdits } from '../../core/guarantees/declaration';
 import { fix } from '../../core/guarantees/fix';

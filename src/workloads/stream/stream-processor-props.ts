@@ -1,11 +1,12 @@
 import { Duration } from 'cdk8s';
 import { Savepoint } from './savepoint';
-import { IStreamApplication } from './stream-application';
+import { StreamRequest } from './stream-request';
 import { StreamGuarantees } from './stream-guarantees';
 import { ISink, ISource } from '../../core/flow';
+import { FlowOptions } from '../../core/flow/flow-client';
 import { Risk } from '../../core/guarantees/risk';
 import { Metrics } from '../../core/metrics/metrics';
-import { PodOptions } from '../../core/plan';
+import { PodOptions, WorkloadPlan } from '../../core/plan';
 import { Platform } from '../../core/platform/platform';
 import { DecisionOptions } from '../../core/props/decision';
 import { IStore } from '../../core/store';
@@ -141,4 +142,28 @@ export interface StreamProcessorProps {
    * @default - the construct's ID
    */
   readonly processorName?: string;
+}
+
+/**
+ * A program and the stream processing system that runs it. An application turns a declaration into a plan. It creates
+ * no Kubernetes objects, and always returns the same plan for the same request.
+ */
+export interface IStreamApplication {
+  /**
+   * The system's name in lower case, as in the plan: `flink`. Network policies select the pods by it, and are created
+   * before the plan.
+   */
+  readonly system: string;
+  /**
+   * Returns the plan for a declaration.
+   * @throws if the system does not support the declaration
+   * @internal
+   */
+  _plan(request: StreamRequest): WorkloadPlan;
+  /**
+   * Refuses props that the system does not support, and returns how the system uses its sources and sinks. The
+   * processor calls it before it checks the props and connects the flows.
+   * @internal
+   */
+  _resolveFlowOptions?(path: string, props: StreamProcessorProps): FlowOptions;
 }

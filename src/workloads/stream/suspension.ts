@@ -1,5 +1,5 @@
 import { suspendedAlert } from './alerts';
-import { StreamRequest } from './stream-application';
+import { StreamRequest } from './stream-request';
 import { WorkloadPlan } from '../../core/plan';
 
 /** Returns the plan with the alerts of a suspended processor, if it is suspended. */

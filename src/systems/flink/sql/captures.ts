@@ -4,7 +4,7 @@ import { ScriptTable } from './tables';
 import { refuseUnlessAccepted } from '../../../core/guarantees/named-violations';
 import { Rule } from '../../../core/guarantees/rule';
 import { UpstreamPlan } from '../../../core/plan';
-import { StreamRequest } from '../../../workloads/stream/stream-application';
+import { StreamRequest } from '../../../workloads/stream/stream-request';
 
 /*
  * Tables that read the topic of a capture as a changelog. A snapshot sends rows again, and Flink would count each of

@@ -4,7 +4,7 @@ import { refuse, warn } from '../../../core/guarantees/message';
 import { refuseUnlessAccepted } from '../../../core/guarantees/named-violations';
 import { Rule } from '../../../core/guarantees/rule';
 import { FlowDirection, FlowEnd } from '../../../core/plan';
-import { StreamRequest } from '../../../workloads/stream/stream-application';
+import { StreamRequest } from '../../../workloads/stream/stream-request';
 import { JdbcDatabase } from '../start-steps';
 
 /**

@@ -1,7 +1,7 @@
 import { ScriptTable } from './tables';
 import { refuse } from '../../../core/guarantees/message';
 import { Delivery, FlowDirection, FlowEnd, FlowPlan } from '../../../core/plan';
-import { StreamRequest } from '../../../workloads/stream/stream-application';
+import { StreamRequest } from '../../../workloads/stream/stream-request';
 
 /*
  * A table can override each option that it inherits. These checks compare its effective options with the declaration:

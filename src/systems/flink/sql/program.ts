@@ -18,7 +18,7 @@ import { BaseTable, baseTables, formatCreateTable, resolveScriptTables } from '.
 import { refuse } from '../../../core/guarantees/message';
 import { escapeReferences } from '../../../core/props/variable-references';
 import { majorOf } from '../../../core/props/version';
-import { StreamRequest } from '../../../workloads/stream/stream-application';
+import { StreamRequest } from '../../../workloads/stream/stream-request';
 import { FlinkOptions } from '../flink-options';
 import { SQL_DRIVER } from '../identity';
 import { ResolvedProgram } from '../resolved-program';

@@ -3,7 +3,7 @@ import { refuse } from '../../../core/guarantees/message';
 import { refuseUnlessAccepted } from '../../../core/guarantees/named-violations';
 import { Rule } from '../../../core/guarantees/rule';
 import { isSecretSetting } from '../../../core/props/embedded-password';
-import { StreamRequest } from '../../../workloads/stream/stream-application';
+import { StreamRequest } from '../../../workloads/stream/stream-request';
 
 /*
  * Secrets in the options of a script. Flink SQL can't read variables, so scripts/fill-secrets.sh replaces them.

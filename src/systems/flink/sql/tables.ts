@@ -2,7 +2,7 @@ import { Definition } from './definitions';
 import { FlowServer } from '../../../core/flow/flow-server';
 import { withShadedClassNames } from '../../../core/flow/shaded';
 import { FlowDirection, FlowPlan } from '../../../core/plan';
-import { StreamRequest } from '../../../workloads/stream/stream-application';
+import { StreamRequest } from '../../../workloads/stream/stream-request';
 import { SHADED_PACKAGE } from '../kafka-connector';
 import { JdbcDatabase, serviceName } from '../start-steps';
 import { storeAddresses } from '../stores';

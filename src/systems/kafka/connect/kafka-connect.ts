@@ -18,7 +18,8 @@ import { ConnectorContext, KafkaConnector, KafkaConnectorOptions } from './kafka
 import { KafkaMirror, KafkaMirrorOptions } from './mirror/kafka-mirror';
 import { PLUGINS_PROP } from './plugins';
 import { connectorsTask, GuardedWriter, restartTask, withWriterCheck } from './tasks';
-import { workersPlan, WorkersRequest } from './workers-plan';
+import { workersPlan } from './workers-plan';
+import { WorkersRequest } from './workers-request';
 import { addStateTopic } from './written-topics';
 import { replicasEdits } from '../../../core/guarantees/edits';
 import { refuse } from '../../../core/guarantees/message';

@@ -1,6 +1,6 @@
 import { CONNECTOR_FILE_SUFFIX, internalTopicName, REST_PORT, WORKER } from './identity';
 import { script } from './scripts';
-import { WorkersRequest } from './workers-plan';
+import { WorkersRequest } from './workers-request';
 import {
   ContentPlan,
   DestinationPlan,

@@ -1,6 +1,6 @@
 import { WORKER } from './identity';
 import { MIRROR_SOURCE_CLASS } from './mirror/mirror-maker';
-import type { WorkersRequest } from './workers-plan';
+import { WorkersRequest } from './workers-request';
 import { Rule } from '../../../core/guarantees/rule';
 import { Alert, manualPageUrl, MINUTE, withRunbooks } from '../../../core/metrics/alerts';
 import {

@@ -1,15 +1,12 @@
 import { REST_PORT, SYSTEM, WORKER } from './identity';
-import { ConnectPlugin } from './plugins';
 import { script } from './scripts';
 import { connectionSettings, topicCreationSettings, workerSettings } from './settings';
 import { agentSetup, monitoring } from './watching';
-import { FlowConnection } from '../../../core/flow/flow-client';
+import { WorkersRequest } from './workers-request';
 import { refuse } from '../../../core/guarantees/message';
 import { formatEnumConstant } from '../../../core/guarantees/words';
 import { withJmxExporter } from '../../../core/metrics/jmx-exporter';
-import { MetricsRequest } from '../../../core/metrics/metrics';
 import {
-  AcceptedRisk,
   Audience,
   ComponentKind,
   ComponentPlan,
@@ -21,10 +18,7 @@ import {
   GroupPlan,
   LossEffect,
   PodField,
-  PodOptions,
-  GuaranteeFacts,
   ResourcePlan,
-  SitePlan,
   Takeover,
   UpdateStrategy,
   WorkloadPlan,
@@ -33,40 +27,13 @@ import { GIB, MIB } from '../../../core/props/bytes';
 import { checkImage } from '../../../core/props/image';
 import { imageName, IMAGES } from '../../../core/props/known-images';
 import { propertiesFile } from '../../../core/props/properties-file';
-import { requestedCpuMillis, ResourceRequest, resolveMemoryRequest } from '../../../core/props/resources';
+import { requestedCpuMillis, resolveMemoryRequest } from '../../../core/props/resources';
 import { downloadScript, downloadVariables } from '../../../workloads/cluster/downloads';
 import { halfOfMemory, heapOptions } from '../../../workloads/cluster/members/java-heap';
 import { memberPlacement } from '../../../workloads/cluster/members/placement';
 import { KAFKA_USER } from '../identity';
 import { script as kafkaScript } from '../scripts';
 import { MEMBER_TMP_BYTES } from '../server/tmp-sizes';
-
-/** The checked props of a `KafkaConnect`. */
-export interface WorkersRequest {
-  readonly path: string;
-  readonly name: string;
-  /** The workers' group, and the first part of their topics. */
-  readonly group: string;
-  /** The replication factor of their topics, if they may create these themselves. */
-  readonly topicReplicationFactor?: number;
-  readonly namespaceName: string;
-  readonly replicas: number;
-  readonly onStrimzi: boolean;
-  /** The version of the Kafka cluster. */
-  readonly version: string;
-  /** The workers as a client of the Kafka cluster. */
-  readonly kafka: Pick<FlowConnection, 'secrets' | 'configMaps' | 'server'>;
-  readonly guarantees: GuaranteeFacts;
-  readonly site: SitePlan;
-  readonly image?: string;
-  readonly imageRegistry?: string;
-  readonly plugins: ConnectPlugin[];
-  readonly config?: Record<string, string>;
-  readonly resources: ResourceRequest;
-  readonly metrics?: MetricsRequest;
-  readonly pods?: PodOptions;
-  readonly acceptedRisks: AcceptedRisk[];
-}
 
 const FILES_PATH = '/etc/kafka-connect/files';
 /** A worker with Debezium and a heap of 256 MiB runs in this much. */

@@ -1,3 +1,4 @@
+import { PostgresSiteOptions } from './declared-site';
 import { PostgresPrimary } from './postgres-primary';
 import { SiteClusters } from './site-clusters';
 import { checkSiteStores } from './stores';
@@ -8,22 +9,6 @@ import { formatValue } from '../../../core/props/values';
 import { ObjectStore } from '../../../workloads/store/object-store';
 
 const SITE_NAME = /^(?!restore$)[a-z]([-a-z0-9]{0,38}[a-z0-9])?$/;
-
-/**
- * A Kubernetes cluster that has a copy of the data.
- */
-export interface PostgresSiteOptions {
-  /** Its name, such as `aws`: lower-case letters, digits and hyphens. */
-  readonly name: string;
-  /** The store for its backups and its write-ahead log (WAL), from which the other site replicates. */
-  readonly store: ObjectStore;
-  /**
-   * The same bucket and path, with the address and the credentials with which the other site reads them. A site in
-   * another cloud needs it.
-   * @default - the other site uses `store`, with its own cloud identity or with a Secret of the same name
-   */
-  readonly remoteAccess?: ObjectStore;
-}
 
 /**
  * Properties of `PostgresSites`.

@@ -1,5 +1,5 @@
 import { Construct } from 'constructs';
-import type { PostgresSite } from './postgres-sites';
+import { DeclaredSite } from './declared-site';
 import { refuse, formatMessage } from '../../../core/guarantees/message';
 import { addValidation } from '../../../core/guarantees/validation';
 import { WorkloadPlan } from '../../../core/plan';
@@ -9,7 +9,7 @@ import { parseImageVariant } from '../server/images';
 /** The `PostgresCluster` of a site. */
 interface SiteCluster {
   readonly scope: Construct;
-  readonly site: PostgresSite;
+  readonly site: DeclaredSite;
   readonly plan: WorkloadPlan;
   /** Its databases, users and grants so far, each in words: `the database orders`. */
   describeDeclarations(): string[];

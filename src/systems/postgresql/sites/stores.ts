@@ -1,4 +1,4 @@
-import type { PostgresSite, PostgresSiteOptions } from './postgres-sites';
+import { PostgresSiteOptions, DeclaredSite } from './declared-site';
 import { refuse, warn } from '../../../core/guarantees/message';
 import { ObjectStoreRequest, SitePlan } from '../../../core/plan';
 import { ObjectStore } from '../../../workloads/store/object-store';
@@ -46,7 +46,7 @@ export function checkSiteStores(path: string, sites: PostgresSiteOptions[]): voi
 }
 
 /** @throws if the cluster would write its backups where the other site does not read them */
-export function checkIsSiteStore(path: string, site: PostgresSite, declared: ObjectStore): void {
+export function checkIsSiteStore(path: string, site: DeclaredSite, declared: ObjectStore): void {
   const [actual, expected] = [declared, site.store].map((store) => store._toRequest().objects!);
   if (isSameLocation(actual, expected)) return;
   refuse({
@@ -62,7 +62,7 @@ export function checkIsSiteStore(path: string, site: PostgresSite, declared: Obj
  */
 export function resolveOtherSiteStore(
   path: string,
-  site: PostgresSite,
+  site: DeclaredSite,
   { platform, identityAnnotations }: SitePlan,
 ): ObjectStoreRequest {
   const { name, store, _otherSite: other } = site;

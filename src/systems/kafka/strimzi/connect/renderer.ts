@@ -8,7 +8,7 @@ import { checkWorkloadName } from '../../../../render/builtin/names';
 import { IInstalledOperator } from '../../../../render/operator/installed-operator';
 import { Renderer } from '../../../../render/renderer';
 import { WORKER } from '../../connect/identity';
-import { WorkersRequest } from '../../connect/workers-plan';
+import { WorkersRequest } from '../../connect/workers-request';
 import { KafkaUser } from '../../kafka-user';
 import { FREE_FIELDS } from '../free-fields';
 import { STRIMZI_CLUSTER_LABEL } from '../identity';

@@ -10,7 +10,7 @@ import { resourceRequirements } from '../../../../render/builtin/pods/pod';
 import { byteQuantity } from '../../../../render/builtin/quantity';
 import { secretItems } from '../../../../render/builtin/volumes/volumes';
 import { script } from '../../connect/scripts';
-import { WorkersRequest } from '../../connect/workers-plan';
+import { WorkersRequest } from '../../connect/workers-request';
 import { KafkaUser } from '../../kafka-user';
 import { metricsConfig, strimziScrapeAnnotations } from '../render/metrics';
 import { metadataWithClusterLabel } from '../render/names';

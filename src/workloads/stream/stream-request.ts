@@ -1,6 +1,4 @@
 import { SavepointRequest } from './savepoint';
-import type { StreamProcessorProps } from './stream-processor-props';
-import { FlowOptions } from '../../core/flow/flow-client';
 import { FlowDatabase } from '../../core/flow/flow-database';
 import { FlowServer } from '../../core/flow/flow-server';
 import { MetricsRequest } from '../../core/metrics/metrics';
@@ -12,7 +10,6 @@ import {
   GuaranteeFacts,
   SecretMountPlan,
   SitePlan,
-  WorkloadPlan,
 } from '../../core/plan';
 import { StoreRequest, StoreUse } from '../../core/store/store';
 
@@ -110,28 +107,4 @@ export interface StreamRequest {
   readonly maxLagSeconds?: number;
   /** Rules that may be violated. */
   readonly acceptedRisks: AcceptedRisk[];
-}
-
-/**
- * A program and the stream processing system that runs it. An application turns a declaration into a plan. It creates
- * no Kubernetes objects, and always returns the same plan for the same request.
- */
-export interface IStreamApplication {
-  /**
-   * The system's name in lower case, as in the plan: `flink`. Network policies select the pods by it, and are created
-   * before the plan.
-   */
-  readonly system: string;
-  /**
-   * Returns the plan for a declaration.
-   * @throws if the system does not support the declaration
-   * @internal
-   */
-  _plan(request: StreamRequest): WorkloadPlan;
-  /**
-   * Refuses props that the system does not support, and returns how the system uses its sources and sinks. The
-   * processor calls it before it checks the props and connects the flows.
-   * @internal
-   */
-  _resolveFlowOptions?(path: string, props: StreamProcessorProps): FlowOptions;
 }
