@@ -1,6 +1,4 @@
-/**
- * The limits of containers that declare none.
- */
+/** The limits of containers that declare none. */
 export interface LimitsSitePlan {
   /** The CPU limit, in thousandths of a core. A container that requests more has its request as the limit. */
   readonly cpuMillis: number;
@@ -8,14 +6,9 @@ export interface LimitsSitePlan {
   readonly ephemeralStorageBytes: number;
 }
 
-/**
- * The requirements that a platform has for pods and Services before it admits them.
- */
+/** The requirements that a platform has for pods and Services before it admits them. */
 export interface AdmissionSitePlan {
-  /**
-   * Whether the platform assigns the user, the group and `fsGroup` of each pod, and rejects other ids.
-   * @default false
-   */
+  /** Whether the platform assigns the user, the group and `fsGroup` of each pod, and rejects other ids. */
   readonly assignsUsers?: boolean;
   /**
    * The limits of containers that declare none.
@@ -33,14 +26,8 @@ export interface AdmissionSitePlan {
    * @default - any size
    */
   readonly maxEphemeralStorageBytes?: number;
-  /**
-   * Whether a pod with accelerators must select their model.
-   * @default false
-   */
+  /** Whether a pod with accelerators must select their model. */
   readonly needsAcceleratorModel?: boolean;
-  /**
-   * Whether the Services of a namespace must have different selectors.
-   * @default false
-   */
+  /** Whether the Services of a namespace must have different selectors. */
   readonly uniqueSelectors?: boolean;
 }

@@ -1,6 +1,4 @@
-/**
- * Work in the same namespace that must succeed before other work starts.
- */
+/** Work in the same namespace that must succeed before other work starts. */
 export interface AfterPlan {
   /** The API group and version of its object, `batch/v1`. */
   readonly apiVersion: string;

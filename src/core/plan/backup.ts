@@ -1,9 +1,7 @@
 import { ObjectStoreRequest } from './object-store';
 import { VolumePlan } from './volume';
 
-/**
- * Regular backups in an object store. With built-in objects a task makes them.
- */
+/** Regular backups in an object store. With built-in objects a task makes them. */
 export interface BackupPlan {
   /** The store. The backups are in a folder with the workload's name. */
   readonly store: ObjectStoreRequest;
@@ -25,16 +23,11 @@ export interface BackupPlan {
    * @default - one, if the system archives a WAL
    */
   readonly parallelWalUploads?: number;
-  /**
-   * The regular trial restore.
-   * @default - none
-   */
+  /** The regular trial restore. */
   readonly drill?: DrillPlan;
 }
 
-/**
- * A regular trial restore of the newest backup into a temporary server. A task runs it, also with an operator.
- */
+/** A regular trial restore of the newest backup into a temporary server. A task runs it, also with an operator. */
 export interface DrillPlan {
   /** When drills start: a schedule in the syntax of CronJobs. */
   readonly schedule: string;
@@ -51,9 +44,7 @@ export interface DrillPlan {
   readonly deadlineSeconds: number;
 }
 
-/**
- * The backup from which a workload without data starts.
- */
+/** The backup from which a workload without data starts. */
 export interface RestorePlan {
   /** The store that contains the backup. */
   readonly store: ObjectStoreRequest;

@@ -7,19 +7,13 @@ export interface CertificatePlan {
   readonly name: string;
   /** Name of the Secret. */
   readonly secretName: string;
-  /**
-   * Labels of the Secret, such as one by which an operator notices a renewal.
-   * @default - none
-   */
+  /** Labels of the Secret, such as one by which an operator notices a renewal. */
   readonly secretLabels?: Record<string, string>;
   /** Common name of the subject, at most 64 characters. */
   readonly commonName: string;
   /** Organization of the subject. */
   readonly organization: string;
-  /**
-   * Organizational unit of the subject.
-   * @default - none
-   */
+  /** Organizational unit of the subject. */
   readonly unit?: string;
   /**
    * DNS names in the certificate. Empty if the certificate is used by a client only.
@@ -27,18 +21,11 @@ export interface CertificatePlan {
   readonly dnsNames: string[];
   /**
    * The privileged role that its subject logs in as, such as `the superuser`. Synthesis then warns of a shared issuer.
-   * @default - none
    */
   readonly logsInAs?: string;
-  /**
-   * Whether each client certificate of the same issuer gets that role too, whatever its subject.
-   * @default false
-   */
+  /** Whether each client certificate of the same issuer gets that role too, whatever its subject. */
   readonly acceptsAnySubject?: boolean;
-  /**
-   * Whether the Secret also has the key `tls-combined.pem`, with the private key and the certificate in one file.
-   * @default false
-   */
+  /** Whether the Secret also has the key `tls-combined.pem`, with the private key and the certificate in one file. */
   readonly combined?: boolean;
   /**
    * The password of `keystore.jks` and `truststore.jks`, which the Secret then also has. It is written into the

@@ -66,9 +66,7 @@ export interface ApiPermission {
   readonly clusterWide?: boolean;
 }
 
-/**
- * A script that runs in another image before the command of each pod, with the mounts of the main container.
- */
+/** A script that runs in another image before the command of each pod, with the mounts of the main container. */
 export interface InitStepPlan {
   /** The image. It needs bash. */
   readonly image: string;
@@ -78,10 +76,7 @@ export interface InitStepPlan {
   readonly environment: Record<string, string>;
   /** A regular expression for the names of the main container's variables that it gets too, in any case. */
   readonly sharedVariables: string;
-  /**
-   * Its permissions in the namespace. The main container gets no token for them.
-   * @default - none
-   */
+  /** Its permissions in the namespace. The main container gets no token for them. */
   readonly permissions?: ApiPermission[];
 }
 
@@ -97,9 +92,7 @@ export enum PodField {
   JOB_NAME = 'job-name',
 }
 
-/**
- * The component whose processes create the pods of another component through the Kubernetes API.
- */
+/** The component whose processes create the pods of another component through the Kubernetes API. */
 export interface LauncherPlan {
   /** The component's name. */
   readonly component: string;
@@ -107,9 +100,7 @@ export interface LauncherPlan {
   readonly variable: string;
 }
 
-/**
- * A set of identical pods.
- */
+/** A set of identical pods. */
 export interface ComponentPlan {
   /** Short name, such as `broker`. The names of the objects consist of the plan's name and this one. */
   readonly name: string;
@@ -132,15 +123,11 @@ export interface ComponentPlan {
   /**
    * Whether its pods are stopped. Its volumes and all other objects stay. A Job has `job.suspended`
    * instead.
-   * @default false
    */
   readonly suspended?: boolean;
   /** The container image. */
   readonly image: string;
-  /**
-   * Whether the image lacks `sh`, so that it can't run checks in an init container.
-   * @default false
-   */
+  /** Whether the image lacks `sh`, so that it can't run checks in an init container. */
   readonly withoutShell?: boolean;
   /**
    * The command and its arguments.
@@ -167,7 +154,6 @@ export interface ComponentPlan {
   /**
    * A text, such as `{member}`, that stands for the pod's name in `command`, `environment` and the commands of
    * sidecars. It needs no shell in the image. Built-in objects only.
-   * @default - none
    */
   readonly namePlaceholder?: string;
   /**
@@ -175,47 +161,27 @@ export interface ComponentPlan {
    * @default - that of the image
    */
   readonly workingDir?: string;
-  /**
-   * The files that each pod finds in `workingDirectory`, which must be below /tmp.
-   * @default - none
-   */
+  /** The files that each pod finds in `workingDirectory`, which must be below /tmp. */
   readonly workingFiles?: WorkingFilesPlan;
-  /**
-   * A shell script of the user that runs before `command`, in its container. Jobs only.
-   * @default - none
-   */
+  /** A shell script of the user that runs before `command`, in its container. Jobs only. */
   readonly setup?: string;
   /**
    * Such a script in an init container, for pods whose command a launcher or an operator sets. It shares /tmp with the
    * main container, and has the user's variables and mounts.
-   * @default - none
    */
   readonly initSetup?: string;
   /**
    * A shell script that precedes `setup`. It appends the names of its functions to the variables `on_start`, `on_stop`
    * and `on_end`. These run before `command`, before it gets SIGTERM, and after it. Jobs only.
-   * @default - none
    */
   readonly runHooks?: string;
-  /**
-   * A script that runs in an init container.
-   * @default - none
-   */
+  /** A script that runs in an init container. */
   readonly initStep?: InitStepPlan;
-  /**
-   * Processes that run beside the main one in each pod. Built-in objects only, and not for Jobs.
-   * @default - none
-   */
+  /** Processes that run beside the main one in each pod. Built-in objects only, and not for Jobs. */
   readonly sidecars?: SidecarPlan[];
-  /**
-   * Containers that run beside the main one, with its mounts but with their own variables. Built-in objects only.
-   * @default - none
-   */
+  /** Containers that run beside the main one, with its mounts but with their own variables. Built-in objects only. */
   readonly addedContainers?: ContainerPlan[];
-  /**
-   * Such containers that run before the main one.
-   * @default - none
-   */
+  /** Such containers that run before the main one. */
   readonly initContainers?: ContainerPlan[];
   /**
    * The user's program that the component runs.
@@ -237,7 +203,6 @@ export interface ComponentPlan {
   /**
    * Whether each pod has a Service with its name, whose address stays the same when the pod is replaced. It is for
    * systems that identify members by their IP address. Built-in StatefulSets only.
-   * @default false
    */
   readonly stableAddresses?: boolean;
   /**
@@ -245,31 +210,20 @@ export interface ComponentPlan {
    * @default - none: pods can only connect to the declared ports
    */
   readonly anyPortPeers?: string[];
-  /**
-   * Environment variables with plain values.
-   * @default - none
-   */
+  /** Environment variables with plain values. */
   readonly environment?: Record<string, string>;
-  /**
-   * Environment variables with references or with any source. Built-in objects only.
-   * @default - none
-   */
+  /** Environment variables with references or with any source. Built-in objects only. */
   readonly variables?: VariablePlan[];
-  /**
-   * Environment variables with values that are known when the pod starts: `{ POD_IP: PodField.ADDRESS }`.
-   * @default - none
-   */
+  /** Environment variables with values that are known when the pod starts: `{ POD_IP: PodField.ADDRESS }`. */
   readonly fieldRefs?: Record<string, PodField>;
   /**
    * Environment variables that copy the value of another variable when the command starts, unless they are already set:
    * `{ NODE_RANK: 'PET_NODE_RANK' }`.
-   * @default - none
    */
   readonly copiedVariables?: Record<string, string>;
   /**
    * Environment variables whose values contain `{index}`, a placeholder for the pod's index. Jobs with
    * indexes only.
-   * @default - none
    */
   readonly indexedEnvironment?: Record<string, string>;
   /**
@@ -283,19 +237,12 @@ export interface ComponentPlan {
    * @default - the component is not a sweep
    */
   readonly sweep?: SweepPlan;
-  /**
-   * Environment variables with values from Secrets.
-   * @default - none
-   */
+  /** Environment variables with values from Secrets. */
   readonly secretVariables?: SecretVariable[];
-  /**
-   * Settings of the system that apply with built-in objects and with operators. An operator uses only these.
-   * @default - none
-   */
+  /** Settings of the system that apply with built-in objects and with operators. An operator uses only these. */
   readonly settings?: Record<string, string>;
   /**
    * Files in `<runPath>/files` of each pod. Built-in objects only. A running pod keeps the files that it started with.
-   * @default - none
    */
   readonly files?: FilePlan[];
   /**
@@ -305,32 +252,21 @@ export interface ComponentPlan {
    * @default - an init container copies the files
    */
   readonly filesPath?: string;
-  /**
-   * Files that are copied from other images. Built-in objects only.
-   * @default - none
-   */
+  /** Files that are copied from other images. Built-in objects only. */
   readonly borrowed?: BorrowedFilePlan[];
-  /**
-   * One file with several CA certificates, `/etc/ca-bundle/ca.crt`.
-   * @default - none
-   */
+  /** One file with several CA certificates, `/etc/ca-bundle/ca.crt`. */
   readonly caBundle?: CaBundlePlan;
   /**
    * Secrets with CAs in PEM format that all Java processes trust beside the CAs of the image. Each needs a `key`. An
    * init container adds them to a copy of the image's trust store, so the image needs bash, keytool and Java 11 or
    * later.
-   * @default - none
    */
   readonly javaAuthorities?: SecretMountPlan[];
-  /**
-   * Information that the init container provides to a member before it starts.
-   * @default - none
-   */
+  /** Information that the init container provides to a member before it starts. */
   readonly prepare?: PreparePlan;
   /**
    * Absolute path of the writable in-memory folder that contains `files/`, `zone` and `founder`.
    * Required with `prepare`, and with `files` unless `filesPath` or the `path` of each file is set.
-   * @default - none
    */
   readonly runPath?: string;
   /**
@@ -341,7 +277,6 @@ export interface ComponentPlan {
   /**
    * Values that the persistent volumes are created with and that can't change later, such as `{ racks: 'a b c' }`.
    * `cdk8s-data check` stops a change of them. StatefulSets only.
-   * @default - none
    */
   readonly fixedOnDisk?: Record<string, string>;
   /**
@@ -349,50 +284,27 @@ export interface ComponentPlan {
    * @default - no limit
    */
   readonly temporaryBytes?: number;
-  /**
-   * Folders of the node that are mounted read-only. Built-in objects and the controllers of training jobs only.
-   * @default - none
-   */
+  /** Folders of the node that are mounted read-only. Built-in objects and the controllers of training jobs only. */
   readonly hostPaths?: HostPathPlan[];
-  /**
-   * Secrets that are mounted as files.
-   * @default - none
-   */
+  /** Secrets that are mounted as files. */
   readonly secrets?: SecretMountPlan[];
-  /**
-   * PVCs of the workload that the pods share.
-   * @default - none
-   */
+  /** PVCs of the workload that the pods share. */
   readonly shared?: SharedVolumePlan[];
   /**
    * ConfigMaps that are mounted as files but not created by this component. The pods start when the ConfigMaps exist.
-   * @default - none
    */
   readonly configMaps?: ConfigMapMountPlan[];
-  /**
-   * The cloud identity (such as an IAM role) that the pods use.
-   * @default - none
-   */
+  /** The cloud identity (such as an IAM role) that the pods use. */
   readonly identity?: CloudIdentity;
-  /**
-   * The object stores that the pods connect to, for egress rules.
-   * @default - none
-   */
+  /** The object stores that the pods connect to, for egress rules. */
   readonly stores?: ObjectStoreRequest[];
-  /**
-   * The other servers outside of the workload that the pods connect to, for egress rules.
-   * @default - none
-   */
+  /** The other servers outside of the workload that the pods connect to, for egress rules. */
   readonly destinations?: DestinationPlan[];
   /**
    * Whether the pods run on interruptible nodes (spot nodes), which can be removed with a notice of minutes or less.
-   * @default false
    */
   readonly interruptible?: boolean;
-  /**
-   * Whether the pods are kept off the platform's interruptible nodes, which not all platforms taint.
-   * @default false
-   */
+  /** Whether the pods are kept off the platform's interruptible nodes, which not all platforms taint. */
   readonly steady?: boolean;
   /**
    * Permissions on the Kubernetes API.
@@ -410,10 +322,7 @@ export interface ComponentPlan {
    * @default - none: the container is restarted only if its process ends
    */
   readonly livenessProbe?: ProbePlan;
-  /**
-   * Startup probe. The other probes begin when it has passed.
-   * @default - none
-   */
+  /** Startup probe. The other probes begin when it has passed. */
   readonly startupProbe?: ProbePlan;
   /**
    * The preStop hook and the termination grace period.
@@ -428,13 +337,11 @@ export interface ComponentPlan {
   /**
    * A node label, such as that of the zone, whose value must be the same on the nodes of all pods. The first pod that
    * gets a node decides the value.
-   * @default - none
    */
   readonly affinityTopologyKey?: string;
   /**
    * A node label, such as that of the node pool. All pods run on nodes with one value of it, which no other workload
    * with `exclusiveTopologyKey` uses. It replaces `affinityTopologyKey` and the limit of one pod for each node.
-   * @default - none
    */
   readonly exclusiveTopologyKey?: string;
   /** How a changed pod template is rolled out. */
@@ -444,31 +351,18 @@ export interface ComponentPlan {
    * @default - done when all indexes are done, with 6 attempts
    */
   readonly job?: JobPlan;
-  /**
-   * The user's additions to the pods.
-   * @default - none
-   */
+  /** The user's additions to the pods. */
   readonly pod?: PodOptions;
-  /**
-   * Ordinals of members that are being drained before they are removed. StatefulSets only.
-   * @default - none
-   */
+  /** Ordinals of members that are being drained before they are removed. StatefulSets only. */
   readonly draining?: number[];
-  /**
-   * Whether each member holds all data, so that members can be removed without being drained. StatefulSets only.
-   * @default false
-   */
+  /** Whether each member holds all data, so that members can be removed without being drained. StatefulSets only. */
   readonly fullCopies?: boolean;
   /**
    * Whether the volumes only hold a copy of state that is stored in another system, so that members can be added and
    * removed freely. StatefulSets only.
-   * @default false
    */
   readonly restoresState?: boolean;
-  /**
-   * Whether the API server refuses to remove members that were not in `draining` before. StatefulSets only.
-   * @default false
-   */
+  /** Whether the API server refuses to remove members that were not in `draining` before. StatefulSets only. */
   readonly drainsFirst?: boolean;
   /**
    * The members' own record of which of them own data. With `drainsFirst`, the API server refuses to list these in
@@ -479,14 +373,11 @@ export interface ComponentPlan {
   /**
    * Whether the API server refuses to restart a Ready member for a changed template while another member is not Ready.
    * StatefulSets only.
-   * @default false
    */
   readonly guardedRollout?: boolean;
 }
 
-/**
- * A ConfigMap that members write. It has a key for each pod that owns data, with the pod's name.
- */
+/** A ConfigMap that members write. It has a key for each pod that owns data, with the pod's name. */
 export interface MemberRecordPlan {
   /** Its name. */
   readonly configMapName: string;

@@ -1,8 +1,6 @@
 import { Credentials } from './endpoint';
 
-/**
- * A resource that is declared inside the system, such as a Kafka topic or a database.
- */
+/** A resource that is declared inside the system, such as a Kafka topic or a database. */
 export interface ContentPlan {
   /** Its name in the system. */
   readonly name: string;
@@ -21,25 +19,16 @@ export interface ContentPlan {
    * @default - the system's defaults
    */
   readonly settings?: Record<string, string>;
-  /**
-   * The name of the principal that owns it.
-   * @default - none
-   */
+  /** The name of the principal that owns it. */
   readonly owner?: string;
-  /**
-   * Names of the extensions that are installed in it.
-   * @default - none
-   */
+  /** Names of the extensions that are installed in it. */
   readonly extensions?: string[];
   /**
    * The schemas of these extensions, by the extensions' names.
    * @default - the system's default
    */
   readonly extensionSchemas?: Record<string, string>;
-  /**
-   * Whether its work is paused, if it does work, as a connector does.
-   * @default false
-   */
+  /** Whether its work is paused, if it does work, as a connector does. */
   readonly suspended?: boolean;
   /**
    * Whether it keeps its data when it is removed from the program. Only Kafka's operators can delete it.
@@ -48,9 +37,7 @@ export interface ContentPlan {
   readonly retain?: boolean;
 }
 
-/**
- * A permission inside the system, such as a Kafka ACL.
- */
+/** A permission inside the system, such as a Kafka ACL. */
 export interface RightPlan {
   /** The resource type, by its name in the system: `TOPIC`. */
   readonly resource: string;
@@ -62,9 +49,7 @@ export interface RightPlan {
   readonly operations: string[];
 }
 
-/**
- * A user of the system.
- */
+/** A user of the system. */
 export interface PrincipalPlan {
   /** The name under which it was declared. */
   readonly name: string;
@@ -75,25 +60,16 @@ export interface PrincipalPlan {
    * @default - the renderer creates the Secret
    */
   readonly passwordSecret?: string;
-  /**
-   * Names of the principals whose permissions it has too. Such groups have no credentials.
-   * @default - none
-   */
+  /** Names of the principals whose permissions it has too. Such groups have no credentials. */
   readonly memberOf?: string[];
-  /**
-   * Whether it may read the system's log of changes, such as the WAL, and so all data.
-   * @default false
-   */
+  /** Whether it may read the system's log of changes, such as the WAL, and so all data. */
   readonly replicates?: boolean;
   /**
    * The most connections that it may have at a time.
    * @default - no limit
    */
   readonly connectionLimit?: number;
-  /**
-   * The databases to which it connects through a pooler.
-   * @default - none
-   */
+  /** The databases to which it connects through a pooler. */
   readonly pooledDatabases?: string[];
   /** The user's permissions inside the system. */
   readonly rights: RightPlan[];

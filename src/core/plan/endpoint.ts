@@ -34,9 +34,7 @@ export enum Credentials {
   PASSWORD = 'password',
 }
 
-/**
- * An address for clients.
- */
+/** An address for clients. */
 export interface EndpointPlan {
   /** Short name, such as `bootstrap`. */
   readonly name: string;
@@ -63,10 +61,7 @@ export interface EndpointPlan {
   readonly encrypted: boolean;
   /** How clients authenticate. */
   readonly credentials: Credentials;
-  /**
-   * Whether clients can log in with only a password, and then have the permissions of the administrator.
-   * @default false
-   */
+  /** Whether clients can log in with only a password, and then have the permissions of the administrator. */
   readonly passwordOnly?: boolean;
   /**
    * How clients outside of the Kubernetes cluster connect.

@@ -25,13 +25,11 @@ export interface ExposurePlan {
   /**
    * The node port. With the role EACH it is the port of the first member; each further member has the next one. Only
    * with NODE_PORT.
-   * @default - none
    */
   readonly nodePort?: number;
   /**
    * Whether the load balancer has a public address, or one in the platform's private network. Only with LOAD_BALANCER.
    * It has no effect on platforms that don't distinguish the two.
-   * @default false
    */
   readonly internet?: boolean;
   /**
@@ -44,14 +42,10 @@ export interface ExposurePlan {
    * @default - the Kubernetes cluster's default
    */
   readonly loadBalancerClass?: string;
-  /**
-   * Whether the Services are annotated so that external-dns publishes the host name.
-   * @default false
-   */
+  /** Whether the Services are annotated so that external-dns publishes the host name. */
   readonly publishHost?: boolean;
   /**
    * Further annotations of the Services. Annotations that configure the platform or external-dns can't be overridden.
-   * @default - none
    */
   readonly annotations?: Record<string, string>;
 }

@@ -32,9 +32,7 @@ export enum FlowEnd {
   PLAIN = 'plain',
 }
 
-/**
- * A connector that fills a source from another system, such as change data capture (CDC) of a table.
- */
+/** A connector that fills a source from another system, such as change data capture (CDC) of a table. */
 export interface UpstreamPlan {
   /** A readable name. */
   readonly name: string;
@@ -54,9 +52,7 @@ export interface UpstreamPlan {
   readonly jsonSchemas?: boolean;
 }
 
-/**
- * A system that a workload reads from or writes to.
- */
+/** A system that a workload reads from or writes to. */
 export interface FlowPlan {
   /** A readable name, such as `events/orders`. */
   readonly name: string;
@@ -74,15 +70,9 @@ export interface FlowPlan {
    * @default - unknown
    */
   readonly longestTransactionSeconds?: number;
-  /**
-   * Whether a failure of the sink can lose writes that it has acknowledged.
-   * @default false
-   */
+  /** Whether a failure of the sink can lose writes that it has acknowledged. */
   readonly losesWrites?: boolean;
-  /**
-   * Whether the sink has no transactions that span a checkpoint, so that it can't be declared as transactional.
-   * @default false
-   */
+  /** Whether the sink has no transactions that span a checkpoint, so that it can't be declared as transactional. */
   readonly lacksTransactions?: boolean;
   /**
    * The connector that fills a source from another system.

@@ -26,9 +26,7 @@ export enum LossEffect {
   START_OVER = 'start-over',
 }
 
-/**
- * The saved progress from which interrupted work continues, such as checkpoints.
- */
+/** The saved progress from which interrupted work continues, such as checkpoints. */
 export interface ProgressPlan {
   /**
    * Whether it is stored in a place that outlives the pods and the workload: a retained shared volume, or an object
@@ -45,10 +43,7 @@ export interface ProgressPlan {
    * @default - unknown: counted as 0
    */
   readonly takesSeconds?: number;
-  /**
-   * The setting that defines this timeout, in the form that a program contains.
-   * @default - none
-   */
+  /** The setting that defines this timeout, in the form that a program contains. */
   readonly takesSetting?: string;
   /**
    * The longest time between a failure and the restart of the work, in seconds, as far as the system's settings define
@@ -58,9 +53,7 @@ export interface ProgressPlan {
   readonly resumesSeconds?: number;
 }
 
-/**
- * Members that depend on each other: a quorum, a ring, the replicas of partitions, or a gang of workers.
- */
+/** Members that depend on each other: a quorum, a ring, the replicas of partitions, or a gang of workers. */
 export interface GroupPlan {
   /** Short name, such as `quorum`. */
   readonly name: string;
@@ -83,10 +76,7 @@ export interface GroupPlan {
    * @default - the group acknowledges no writes
    */
   readonly acknowledgedBy?: number;
-  /**
-   * Whether `servesWith` must be a majority of `copies`.
-   * @default false
-   */
+  /** Whether `servesWith` must be a majority of `copies`. */
   readonly votes?: boolean;
   /**
    * The failure domain across which the system distributes the copies of a piece.
@@ -97,10 +87,7 @@ export interface GroupPlan {
   readonly takeover: Takeover;
   /** The effect on clients when one member is lost. */
   readonly lossOfOne: LossEffect;
-  /**
-   * Whether a copy that lacks acknowledged writes can become the leader.
-   * @default false
-   */
+  /** Whether a copy that lacks acknowledged writes can become the leader. */
   readonly electsStale?: boolean;
   /**
    * Whether the members hold state that can't be recreated from elsewhere.
@@ -125,17 +112,12 @@ export interface GroupPlan {
   readonly gangScheduler?: string;
 }
 
-/**
- * The number of pods that may be evicted at the same time (a PodDisruptionBudget).
- */
+/** The number of pods that may be evicted at the same time (a PodDisruptionBudget). */
 export interface PdbPlan {
   /** Names of the components that are counted together. Each component is in at most one PodDisruptionBudget (PDB). */
   readonly components: string[];
   /** The number of pods that may be down at the same time, 1 or more. */
   readonly maxUnavailable: number;
-  /**
-   * Whether pods that are not ready may always be evicted, because they never hold the only copy of any data.
-   * @default false
-   */
+  /** Whether pods that are not ready may always be evicted, because they never hold the only copy of any data. */
   readonly evictsUnhealthyPods?: boolean;
 }

@@ -18,10 +18,7 @@ export interface SchedulePlan {
   readonly cron: string;
   /** The time zone of these fields, such as `Europe/Berlin`. */
   readonly timeZone: string;
-  /**
-   * Whether a run starts while the previous one is still active.
-   * @default false
-   */
+  /** Whether a run starts while the previous one is still active. */
   readonly concurrent?: boolean;
   /**
    * Seconds after its time at which a run that could not start is skipped.
@@ -41,9 +38,7 @@ export interface StallPlan {
   readonly fromStart: boolean;
 }
 
-/**
- * When a Job counts as done or failed.
- */
+/** When a Job counts as done or failed. */
 export interface JobPlan {
   /** When it is done. */
   readonly successPolicy: SuccessPolicy;
@@ -57,43 +52,29 @@ export interface JobPlan {
    * @default - no limit
    */
   readonly activeDeadlineSeconds?: number;
-  /**
-   * Exit codes after which the work fails immediately, because another attempt can't succeed.
-   * @default - none
-   */
+  /** Exit codes after which the work fails immediately, because another attempt can't succeed. */
   readonly fatalExitCodes?: number[];
   /**
    * Exit codes of pods that were stopped. These pods are retried, and don't count as failures.
    * @default - none: every exit code other than 0 counts as a failure, except for evicted pods
    */
   readonly uncountedExitCodes?: number[];
-  /**
-   * Whether evicted pods count as failures.
-   * @default false
-   */
+  /** Whether evicted pods count as failures. */
   readonly countsEvictions?: boolean;
-  /**
-   * The limit for a command that makes no progress. The image needs `sh` and `stat`.
-   * @default - none
-   */
+  /** The limit for a command that makes no progress. The image needs `sh` and `stat`. */
   readonly stall?: StallPlan;
   /**
    * Whether the command may exit with 0 after SIGTERM although its work is not done. The pod then exits with 143, so
    * that it runs again.
-   * @default false
    */
   readonly zeroWhenStopped?: boolean;
   /**
    * Whether a failed container restarts in its pod. The pauses before restarts grow, and are short again after the
    * container has run for ten minutes. Every failure counts, including evictions, and all exit codes are treated alike.
    * Otherwise, a new pod replaces the failed one, after pauses that grow until a pod succeeds.
-   * @default false
    */
   readonly restartsOnFailure?: boolean;
-  /**
-   * Whether the work is suspended: no pods are created, and running pods are stopped.
-   * @default false
-   */
+  /** Whether the work is suspended: no pods are created, and running pods are stopped. */
   readonly suspended?: boolean;
   /**
    * The times at which the work starts (a CronJob). With `suspended` no run starts, and active runs continue.

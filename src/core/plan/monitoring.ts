@@ -10,9 +10,7 @@ export enum ScrapeDiscovery {
   ANNOTATIONS = 'annotations',
 }
 
-/**
- * How metrics are collected.
- */
+/** How metrics are collected. */
 export interface ScrapePlan {
   /** How the pods are found. */
   readonly discovery: ScrapeDiscovery;
@@ -21,10 +19,7 @@ export interface ScrapePlan {
    * @default - the interval of the Prometheus server
    */
   readonly intervalSeconds?: number;
-  /**
-   * Labels of the PodMonitor and the PrometheusRule, by which a Prometheus server selects them.
-   * @default - none
-   */
+  /** Labels of the PodMonitor and the PrometheusRule, by which a Prometheus server selects them. */
   readonly labels?: Record<string, string>;
 }
 
@@ -38,9 +33,7 @@ export enum AlertSeverity {
   WARNING = 'warning',
 }
 
-/**
- * An alert for a condition under which a guarantee is broken or at risk.
- */
+/** An alert for a condition under which a guarantee is broken or at risk. */
 export interface AlertPlan {
   /** Its name in PascalCase, such as `KafkaOfflinePartitions`. */
   readonly name: string;
@@ -77,9 +70,7 @@ export enum PanelKind {
   TIME_SERIES = 'time-series',
 }
 
-/**
- * A query of a panel.
- */
+/** A query of a panel. */
 export interface PanelQueryPlan {
   /** The query, in PromQL. */
   readonly expression: string;
@@ -90,9 +81,7 @@ export interface PanelQueryPlan {
   readonly legend?: string;
 }
 
-/**
- * A panel of a dashboard.
- */
+/** A panel of a dashboard. */
 export interface PanelPlan {
   /** Its title. */
   readonly title: string;
@@ -116,9 +105,7 @@ export interface PanelPlan {
   readonly badFrom?: number;
 }
 
-/**
- * A dashboard. Its panels are listed in display order.
- */
+/** A dashboard. Its panels are listed in display order. */
 export interface DashboardPlan {
   /** Its title. */
   readonly title: string;
@@ -126,9 +113,7 @@ export interface DashboardPlan {
   readonly panels: PanelPlan[];
 }
 
-/**
- * How a workload is monitored.
- */
+/** How a workload is monitored. */
 export interface MonitoringPlan {
   /** The name of the ports that serve metrics over HTTP. */
   readonly port: string;
@@ -153,9 +138,6 @@ export interface MonitoringPlan {
    * @default - the operator's page in this library's documentation
    */
   readonly runbooks?: string;
-  /**
-   * The dashboard.
-   * @default - none
-   */
+  /** The dashboard. */
   readonly dashboard?: DashboardPlan;
 }

@@ -28,9 +28,7 @@ export interface EgressOptions {
   readonly storeAddresses?: string[];
 }
 
-/**
- * A server outside of the workload that pods connect to, for egress rules.
- */
+/** A server outside of the workload that pods connect to, for egress rules. */
 export interface DestinationPlan {
   /** Its host name or IP address. */
   readonly host: string;
@@ -41,10 +39,7 @@ export interface DestinationPlan {
    * @default - the namespace of the Service, if the host is one. Otherwise any address
    */
   readonly addresses?: string[];
-  /**
-   * Whether a task of a declared cluster connects to it without TLS.
-   * @default false
-   */
+  /** Whether a task of a declared cluster connects to it without TLS. */
   readonly plaintext?: boolean;
 }
 

@@ -12,9 +12,7 @@ export enum ObjectStoreKind {
   GCS = 'gcs',
 }
 
-/**
- * Access keys of an object store, in an existing Secret.
- */
+/** Access keys of an object store, in an existing Secret. */
 export interface StoreKeysRequest {
   /** The Secret's name. */
   readonly secretName: string;
@@ -24,9 +22,7 @@ export interface StoreKeysRequest {
   readonly secretKey: string;
 }
 
-/**
- * The certificates of a private CA, in an existing Secret.
- */
+/** The certificates of a private CA, in an existing Secret. */
 export interface StoreCaRequest {
   /** The Secret's name. */
   readonly secretName: string;
@@ -34,18 +30,13 @@ export interface StoreCaRequest {
   readonly key: string;
 }
 
-/**
- * An object store as plain data, validated and with all defaults filled in.
- */
+/** An object store as plain data, validated and with all defaults filled in. */
 export interface ObjectStoreRequest {
   /** The API of the store. */
   readonly kind: ObjectStoreKind;
   /** The bucket, or the container. */
   readonly bucket: string;
-  /**
-   * The storage account. ABFS only.
-   * @default - none
-   */
+  /** The storage account. ABFS only. */
   readonly account?: string;
   /**
    * The host name of the storage account. ABFS only.
@@ -69,20 +60,14 @@ export interface ObjectStoreRequest {
    * @default - the identity that the platform assigns to their ServiceAccount by default
    */
   readonly identity?: CloudIdentity;
-  /**
-   * Access keys instead of a cloud identity. S3 only.
-   * @default - none
-   */
+  /** Access keys instead of a cloud identity. S3 only. */
   readonly keys?: StoreKeysRequest;
   /**
    * The CA that signed the certificate of `endpoint`.
    * @default - a public CA
    */
   readonly ca?: StoreCaRequest;
-  /**
-   * Whether `endpoint` is known to accept the upload checksums of current AWS SDKs.
-   * @default false
-   */
+  /** Whether `endpoint` is known to accept the upload checksums of current AWS SDKs. */
   readonly checksums?: boolean;
   /**
    * The KMS key that encrypts written objects. Amazon S3 only.

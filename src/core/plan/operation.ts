@@ -12,9 +12,7 @@ export enum Automation {
   NONE = 'none',
 }
 
-/**
- * An operation on a running system, such as a restart, and how far it is automated.
- */
+/** An operation on a running system, such as a restart, and how far it is automated. */
 export interface OperationPlan {
   /** Name of the operation, such as `safe restart`. */
   readonly name: string;
@@ -26,9 +24,7 @@ export interface OperationPlan {
   readonly source: string;
 }
 
-/**
- * The operator or the built-in objects that run a workload, and the operations that they support.
- */
+/** The operator or the built-in objects that run a workload, and the operations that they support. */
 export interface MechanismPlan {
   /** `built-in objects`, or the name and version of an operator. */
   readonly name: string;

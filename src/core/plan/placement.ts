@@ -8,9 +8,7 @@ export enum Domain {
   ZONE = 'zone',
 }
 
-/**
- * A limit on how many pods of a component run in the same failure domain.
- */
+/** A limit on how many pods of a component run in the same failure domain. */
 export interface PlacementPlan {
   /** The failure domain. */
   readonly domain: Domain;
@@ -22,7 +20,6 @@ export interface PlacementPlan {
    * Whether the pods are spread evenly over all zones of the site, so that the pod template does not depend on their
    * number. `atMost` must be the even share. While a zone is down, only pods that keep the spread even can start. Hard
    * limits over zones only.
-   * @default false
    */
   readonly even?: boolean;
 }

@@ -12,9 +12,7 @@ export enum Audience {
   MONITORING = 'monitoring',
 }
 
-/**
- * A port that a component listens on.
- */
+/** A port that a component listens on. */
 export interface PortPlan {
   /** Name in the pod and its Services: at most 15 lower-case characters. */
   readonly name: string;
@@ -22,10 +20,7 @@ export interface PortPlan {
   readonly containerPort: number;
   /** The clients that may connect. */
   readonly audience: Audience;
-  /**
-   * Names of the components of the same plan that may connect.
-   * @default - none
-   */
+  /** Names of the components of the same plan that may connect. */
   readonly peers?: string[];
   /**
    * The application protocol, for Services (`appProtocol`).

@@ -1,6 +1,4 @@
-/**
- * An address of the pod that responds over HTTP. Status codes from 200 to 399 count as success.
- */
+/** An address of the pod that responds over HTTP. Status codes from 200 to 399 count as success. */
 export interface HttpGetPlan {
   /** The name of a port of the container, or a number. */
   readonly port: string | number;
@@ -12,9 +10,7 @@ export interface HttpGetPlan {
   readonly path: string;
 }
 
-/**
- * A port of the pod that accepts connections.
- */
+/** A port of the pod that accepts connections. */
 export interface TcpSocketPlan {
   /** The name of a port of the container, or a number. */
   readonly port: string | number;
@@ -22,9 +18,7 @@ export interface TcpSocketPlan {
   readonly host?: string;
 }
 
-/**
- * A readiness, liveness or startup probe.
- */
+/** A readiness, liveness or startup probe. */
 export interface ProbePlan {
   /** The command and its arguments. Exit code 0 counts as success. Empty with `httpGet` or `tcpSocket`. */
   readonly command: string[];
@@ -59,9 +53,7 @@ export interface ProbePlan {
   readonly terminationGracePeriodSeconds?: number;
 }
 
-/**
- * How a pod is stopped: the preStop hook and the termination grace period.
- */
+/** How a pod is stopped: the preStop hook and the termination grace period. */
 export interface TerminationPlan {
   /**
    * The command of the preStop hook, which runs before the stop signal and within the grace period.

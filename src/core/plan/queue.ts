@@ -17,9 +17,7 @@ export interface QueueFlavor {
   readonly tolerations?: Toleration[];
 }
 
-/**
- * A queue in which work waits until the Kubernetes cluster has capacity for all of it.
- */
+/** A queue in which work waits until the Kubernetes cluster has capacity for all of it. */
 export interface QueuePlan {
   /** Its name. */
   readonly name: string;
@@ -32,7 +30,6 @@ export interface QueuePlan {
   /**
    * Kinds of work that the queue controller can suspend after a change of its configuration. The values are the text to
    * write where the controller is declared.
-   * @default - none
    */
   readonly addedBy?: Record<string, string>;
   /**
@@ -41,10 +38,7 @@ export interface QueuePlan {
    * @default - the `suspend` field of the work is used
    */
   readonly heldBackBy?: string;
-  /**
-   * Labels of the object that represents the work, such as a Job or an operator's custom resource.
-   * @default - none
-   */
+  /** Labels of the object that represents the work, such as a Job or an operator's custom resource. */
   readonly labels?: Record<string, string>;
   /**
    * The flavors that the queue controller merges into the pod templates when it admits work.
@@ -54,13 +48,9 @@ export interface QueuePlan {
   /**
    * Annotations of the object that represents the work, if an unknown flavor can overwrite its node selectors or
    * tolerations.
-   * @default - none
    */
   readonly annotationsIfOverwritten?: Record<string, string>;
-  /**
-   * Annotations of the pods.
-   * @default - none
-   */
+  /** Annotations of the pods. */
   readonly podAnnotations?: Record<string, string>;
   /**
    * The name of the scheduler that places the pods.

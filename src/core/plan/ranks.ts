@@ -1,9 +1,7 @@
 import { PodOptions } from './pod';
 import { ResourcePlan } from './resources';
 
-/**
- * A role that some pods of a component have, such as worker or parameter server.
- */
+/** A role that some pods of a component have, such as worker or parameter server. */
 export interface RolePlan {
   /** Its name in the system, `worker`. */
   readonly name: string;
@@ -30,9 +28,7 @@ export interface RolePlan {
   readonly pod?: PodOptions;
 }
 
-/**
- * The smallest and the largest number of pods with which elastic work continues.
- */
+/** The smallest and the largest number of pods with which elastic work continues. */
 export interface ElasticPlan {
   /** The smallest number of pods: 1 or more. */
   readonly minReplicas: number;
@@ -42,9 +38,7 @@ export interface ElasticPlan {
   readonly restarts: number;
 }
 
-/**
- * How the pods of a component find each other and divide the work.
- */
+/** How the pods of a component find each other and divide the work. */
 export interface RanksPlan {
   /** How they work together, by its name in the system: `multi-worker`, `parameter-server`. */
   readonly strategy: string;
@@ -76,7 +70,6 @@ export interface RanksPlan {
   /**
    * Environment variables of all pods. `{index}` is a placeholder for the pod's index within the component, and
    * `{host:N}` for a host name as in the roles. Operators that set these variables themselves ignore this field.
-   * @default - none
    */
   readonly environment?: Record<string, string>;
 }

@@ -1,6 +1,4 @@
-/**
- * The resources of one pod of a component.
- */
+/** The resources of one pod of a component. */
 export interface ResourcePlan {
   /**
    * CPU request, in thousandths of a core.
@@ -24,10 +22,7 @@ export interface ResourcePlan {
    * @default - the system has no managed heap
    */
   readonly heapBytes?: number;
-  /**
-   * Whether the system depends on the page cache, which uses the memory beside the heap.
-   * @default false
-   */
+  /** Whether the system depends on the page cache, which uses the memory beside the heap. */
   readonly usesPageCache?: boolean;
   /**
    * Disk space in bytes that is requested on the node for volumes that are deleted with the pod.
@@ -36,7 +31,6 @@ export interface ResourcePlan {
   readonly ephemeralStorageBytes?: number;
   /**
    * Extended resources by name, such as `nvidia.com/gpu`. The values are whole numbers; request and limit are equal.
-   * @default - none
    */
   readonly extendedResources?: Record<string, string>;
 }

@@ -41,9 +41,7 @@ export interface SidecarPlan {
   readonly livenessProbe?: ProbePlan;
 }
 
-/**
- * The Secrets of a sidecar that shares no volume and no variable with the main container.
- */
+/** The Secrets of a sidecar that shares no volume and no variable with the main container. */
 export interface IsolationPlan {
   /** Secrets that are mounted as files. The names of their volumes must be unique in the pod. */
   readonly secrets: SecretMountPlan[];

@@ -29,14 +29,8 @@ export interface SitePairPlan {
   readonly isPrimary: boolean;
   /** How the primary got its role. */
   readonly state: PairState;
-  /**
-   * The position up to which this site must receive the writes of the other before it is promoted.
-   * @default - none
-   */
+  /** The position up to which this site must receive the writes of the other before it is promoted. */
   readonly promotionToken?: string;
-  /**
-   * Whether this site is promoted without reading the other store.
-   * @default false
-   */
+  /** Whether this site is promoted without reading the other store. */
   readonly isOtherStoreLost?: boolean;
 }

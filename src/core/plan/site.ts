@@ -2,80 +2,46 @@ import { AdmissionSitePlan } from './admission';
 import { EgressOptions, ServiceMesh } from './network';
 import { PodOptions, Toleration } from './pod';
 
-/**
- * Annotations of Services by which a platform configures its load balancers.
- */
+/** Annotations of Services by which a platform configures its load balancers. */
 export interface LoadBalancerSitePlan {
-  /**
-   * Annotations for an address in the platform's private network.
-   * @default - none
-   */
+  /** Annotations for an address in the platform's private network. */
   readonly internalAnnotations?: Record<string, string>;
-  /**
-   * Additional annotations for an address in the private network, if only some address ranges are allowed.
-   * @default - none
-   */
+  /** Additional annotations for an address in the private network, if only some address ranges are allowed. */
   readonly internalRangeAnnotations?: Record<string, string>;
-  /**
-   * Annotations for a public address.
-   * @default - none
-   */
+  /** Annotations for a public address. */
   readonly internetAnnotations?: Record<string, string>;
 }
 
-/**
- * A type of nodes, and what pods need to run on them.
- */
+/** A type of nodes, and what pods need to run on them. */
 export interface NodesSitePlan {
-  /**
-   * Labels that all of these nodes have.
-   * @default - none
-   */
+  /** Labels that all of these nodes have. */
   readonly labels?: Record<string, string>;
-  /**
-   * Taints that these nodes may have.
-   * @default - none
-   */
+  /** Taints that these nodes may have. */
   readonly taints?: Toleration[];
 }
 
-/**
- * Interruptible nodes (spot nodes), which the platform can remove at any time.
- */
+/** Interruptible nodes (spot nodes), which the platform can remove at any time. */
 export interface InterruptibleSitePlan extends NodesSitePlan {
   /**
    * Seconds between the notice and the removal of the node.
    * @default - unknown
    */
   readonly noticeSeconds?: number;
-  /**
-   * Whether only pods that select these nodes run on them, so that others need no affinity against them.
-   * @default false
-   */
+  /** Whether only pods that select these nodes run on them, so that others need no affinity against them. */
   readonly onRequest?: boolean;
 }
 
-/**
- * Nodes with accelerators, such as GPUs.
- */
+/** Nodes with accelerators, such as GPUs. */
 export interface AcceleratorSitePlan extends NodesSitePlan {
   /** The extended resource, `nvidia.com/gpu`. */
   readonly resource: string;
-  /**
-   * The node label that contains the model.
-   * @default - none
-   */
+  /** The node label that contains the model. */
   readonly modelLabel?: string;
-  /**
-   * The node label that describes how several devices are connected.
-   * @default - none
-   */
+  /** The node label that describes how several devices are connected. */
   readonly topologyLabel?: string;
 }
 
-/**
- * The CPU and memory that pods can request on a node.
- */
+/** The CPU and memory that pods can request on a node. */
 export interface NodeSizePlan {
   /** CPU, in thousandths of a core. */
   readonly cpuMillis: number;
@@ -83,9 +49,7 @@ export interface NodeSizePlan {
   readonly memoryBytes: number;
 }
 
-/**
- * The storage classes that a platform provides.
- */
+/** The storage classes that a platform provides. */
 export interface StorageSitePlan {
   /** Classes with volumes that one node at a time can mount. */
   readonly oneNode: string[];
@@ -100,9 +64,7 @@ export interface StorageSitePlan {
   readonly ignoringFsGroup?: string[];
 }
 
-/**
- * The platform and the Kubernetes version for which the plan is made.
- */
+/** The platform and the Kubernetes version for which the plan is made. */
 export interface SitePlan {
   /** The platform's short name, such as `aks`. */
   readonly platform: string;
@@ -131,20 +93,14 @@ export interface SitePlan {
    * @default 'cluster.local'
    */
   readonly clusterDomain?: string;
-  /**
-   * Whether host names must end with the cluster's domain, because resolvers may not add it.
-   * @default false
-   */
+  /** Whether host names must end with the cluster's domain, because resolvers may not add it. */
   readonly fullDnsNames?: boolean;
   /**
    * The destinations of egress rules.
    * @default - no egress rules are written
    */
   readonly egress?: EgressOptions;
-  /**
-   * The service mesh that the pods leave. `pods` already contains the labels and annotations for that.
-   * @default - none
-   */
+  /** The service mesh that the pods leave. `pods` already contains the labels and annotations for that. */
   readonly serviceMesh?: ServiceMesh;
   /**
    * The longest time that a node drain waits for a pod to stop, in seconds.
@@ -196,34 +152,22 @@ export interface SitePlan {
    * @default - nothing beyond the pod security level `restricted`
    */
   readonly admission?: AdmissionSitePlan;
-  /**
-   * Whether pods with data avoid interruptible nodes, and Karpenter's consolidation if they have no standby.
-   * @default false
-   */
+  /** Whether pods with data avoid interruptible nodes, and Karpenter's consolidation if they have no standby. */
   readonly steadyNodes?: boolean;
-  /**
-   * Whether data clusters defer their restarts, unless they declare otherwise.
-   * @default false
-   */
+  /** Whether data clusters defer their restarts, unless they declare otherwise. */
   readonly holdRestarts?: boolean;
   /**
    * Whether an init container checks that pods can write to their shared volumes.
    * @default - no check, and a warning for the classes in `storage.ignoringFsGroup`
    */
   readonly checkSharedVolumes?: boolean;
-  /**
-   * The additions to all pods. A request for a plan already contains them in its `pods`.
-   * @default - none
-   */
+  /** The additions to all pods. A request for a plan already contains them in its `pods`. */
   readonly pods?: PodOptions;
   /**
    * The registry of all default images. A request for a plan already contains it in its `imageRegistry`.
    * @default - the registries of the projects
    */
   readonly imageRegistry?: string;
-  /**
-   * The image that renderers write instead of an image of the plan.
-   * @default - none
-   */
+  /** The image that renderers write instead of an image of the plan. */
   readonly images?: Record<string, string>;
 }

@@ -1,6 +1,4 @@
-/**
- * One trial of a sweep.
- */
+/** One trial of a sweep. */
 export interface TrialPlan {
   /**
    * The environment variables of its pod. All trials have the same names.
@@ -8,9 +6,7 @@ export interface TrialPlan {
   readonly environment: Record<string, string>;
 }
 
-/**
- * How trials are compared.
- */
+/** How trials are compared. */
 export interface RankingPlan {
   /** The folder on a shared volume in which the file `ranking` lists the scores. */
   readonly folder: string;
@@ -18,9 +14,7 @@ export interface RankingPlan {
   readonly highestFirst: boolean;
 }
 
-/**
- * Independent trials of the same program. Each has an index and one pod, and its failures are counted separately.
- */
+/** Independent trials of the same program. Each has an index and one pod, and its failures are counted separately. */
 export interface SweepPlan {
   /**
    * The trials, in the order of their indexes. The `replicas` of the component are the number that run at the same

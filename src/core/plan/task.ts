@@ -50,10 +50,7 @@ export interface TaskPlan {
    * @default - none: only renderers that run tasks support it
    */
   readonly duty?: Duty;
-  /**
-   * A cron schedule. Only with `kind: CRON_JOB`.
-   * @default - none
-   */
+  /** A cron schedule. Only with `kind: CRON_JOB`. */
   readonly schedule?: string;
   /**
    * The time zone of the schedule, such as `Etc/UTC`.
@@ -63,7 +60,6 @@ export interface TaskPlan {
   /**
    * Whether a run starts although an earlier one has not ended. Otherwise a pod on a lost node blocks the schedule
    * until it is removed. Only with `kind: CRON_JOB`.
-   * @default false
    */
   readonly concurrent?: boolean;
   /** The container image. */
@@ -87,7 +83,6 @@ export interface TaskPlan {
   /**
    * A volume for more data than /tmp should hold. A persistent one is a PVC that is deleted with the pod; otherwise the
    * pod requests that much of the node's disk. Not with `job`.
-   * @default - none
    */
   readonly scratch?: VolumePlan;
   /**
@@ -102,75 +97,42 @@ export interface TaskPlan {
    * @default - no request
    */
   readonly cpuMillis?: number;
-  /**
-   * Environment variables with plain values.
-   * @default - none
-   */
+  /** Environment variables with plain values. */
   readonly environment?: Record<string, string>;
   /**
    * Environment variables with references or with any source. With them, `$(NAME)` in `command` is a reference too. Not
    * with `job`.
-   * @default - none
    */
   readonly variables?: VariablePlan[];
   /**
    * The command of an init container with the plan's `scriptImage`. Only that container then gets the token for
    * `permissions`, and it gets no Secrets. Not with `job`.
-   * @default - none
    */
   readonly initCommand?: string[];
   /**
    * The variables of `environment` that have one record on each line, and may be of any length. Above 16 KiB such a
    * variable is empty, and its lines are in the files `/etc/task/lists/<part>/<variable>`.
-   * @default - none
    */
   readonly listVariables?: string[];
-  /**
-   * Names of the ConfigMaps that the task creates and other pods wait for.
-   * @default - none
-   */
+  /** Names of the ConfigMaps that the task creates and other pods wait for. */
   readonly createdConfigMaps?: string[];
-  /**
-   * Names of the Secrets that the task creates. Synthesis warns if anything else writes to them.
-   * @default - none
-   */
+  /** Names of the Secrets that the task creates. Synthesis warns if anything else writes to them. */
   readonly createdSecrets?: string[];
   /** The scripts that it runs, in `/etc/task/files`. */
   readonly files: FilePlan[];
-  /**
-   * Secrets that are mounted as files.
-   * @default - none
-   */
+  /** Secrets that are mounted as files. */
   readonly secrets?: SecretMountPlan[];
-  /**
-   * ConfigMaps that are mounted as files but not created by this task.
-   * @default - none
-   */
+  /** ConfigMaps that are mounted as files but not created by this task. */
   readonly configMaps?: ConfigMapMountPlan[];
-  /**
-   * Environment variables with values from Secrets. Not with `job`.
-   * @default - none
-   */
+  /** Environment variables with values from Secrets. Not with `job`. */
   readonly secretVariables?: SecretVariable[];
-  /**
-   * Files that are copied from other images.
-   * @default - none
-   */
+  /** Files that are copied from other images. */
   readonly borrowed?: BorrowedFilePlan[];
-  /**
-   * The cloud identity (such as an IAM role) that the pods use. Not with `job`.
-   * @default - none
-   */
+  /** The cloud identity (such as an IAM role) that the pods use. Not with `job`. */
   readonly identity?: CloudIdentity;
-  /**
-   * The object stores that the pods connect to, for egress rules.
-   * @default - none
-   */
+  /** The object stores that the pods connect to, for egress rules. */
   readonly stores?: ObjectStoreRequest[];
-  /**
-   * The other servers outside of the workload that the pods connect to, for egress rules.
-   * @default - none
-   */
+  /** The other servers outside of the workload that the pods connect to, for egress rules. */
   readonly destinations?: DestinationPlan[];
   /**
    * Permissions on the Kubernetes API.
@@ -188,16 +150,12 @@ export interface TaskPlan {
    * @default - no limit
    */
   readonly activeDeadlineSeconds?: number;
-  /**
-   * Exit codes after which the task is not retried.
-   * @default - none
-   */
+  /** Exit codes after which the task is not retried. */
   readonly fatalExitCodes?: number[];
   /**
    * Whether only the newest version of the task may run. The file `/etc/task/current/name` contains the name of the
    * newest Job and is updated while the task runs. The variable `CURRENT_TASK` contains the name of the task's own Job.
    * Only with `kind: JOB`.
-   * @default false
    */
   readonly exclusive?: boolean;
   /**
@@ -207,25 +165,15 @@ export interface TaskPlan {
    * @default - a separate Job with the task's name
    */
   readonly job?: string;
-  /**
-   * Whether it may run for hours. The other tasks of its Job run first.
-   * @default false
-   */
+  /** Whether it may run for hours. The other tasks of its Job run first. */
   readonly takesLong?: boolean;
-  /**
-   * Whether a NetworkPolicy refuses all connections to its pods.
-   * @default false
-   */
+  /** Whether a NetworkPolicy refuses all connections to its pods. */
   readonly deniesIngress?: boolean;
-  /**
-   * Names of the component ports that the task connects to.
-   * @default - none
-   */
+  /** Names of the component ports that the task connects to. */
   readonly uses?: string[];
   /**
    * The user's additions to all pods, such as node selectors and pull secrets. Sidecars, init containers, added volumes
    * and the identity are ignored.
-   * @default - none
    */
   readonly pod?: PodOptions;
 }

@@ -12,9 +12,7 @@ export enum UpdateStrategy {
   REPLACE = 'replace',
 }
 
-/**
- * How a component is updated.
- */
+/** How a component is updated. */
 export interface UpdatePlan {
   /** The order in which pods are replaced. */
   readonly strategy: UpdateStrategy;
@@ -32,7 +30,6 @@ export interface UpdatePlan {
   /**
    * Whether running members keep their pod template until a later change releases them. The construct sets it for
    * `holdRestarts`.
-   * @default false
    */
   readonly held?: boolean;
 }

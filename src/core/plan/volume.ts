@@ -1,6 +1,4 @@
-/**
- * A volume that a component writes to.
- */
+/** A volume that a component writes to. */
 export interface VolumePlan {
   /**
    * Name in the pod. For persistent volumes it is also the name of the volume claim template: `data` gives the PVC
@@ -26,16 +24,11 @@ export interface VolumePlan {
    * @default - the storage class of the site
    */
   readonly storageClass?: string;
-  /**
-   * Whether the emptyDir is in memory, where it counts against the memory limit.
-   * @default false
-   */
+  /** Whether the emptyDir is in memory, where it counts against the memory limit. */
   readonly inMemory?: boolean;
 }
 
-/**
- * A Secret that is mounted as files in a component or a task.
- */
+/** A Secret that is mounted as files in a component or a task. */
 export interface SecretMountPlan {
   /** Name of the volume in the pod. */
   readonly name: string;
@@ -56,14 +49,11 @@ export interface SecretMountPlan {
   /**
    * Whether the pod starts if the Secret does not exist. The files appear within two minutes after the Secret is
    * created.
-   * @default false
    */
   readonly optional?: boolean;
 }
 
-/**
- * A PVC of the workload that the pods of a component share.
- */
+/** A PVC of the workload that the pods of a component share. */
 export interface SharedVolumePlan {
   /** Name of the volume in the pod. */
   readonly name: string;
@@ -71,15 +61,9 @@ export interface SharedVolumePlan {
   readonly claimName: string;
   /** Absolute mount path. */
   readonly path: string;
-  /**
-   * Whether the user has chosen the path. No other mount may then lie above or below it.
-   * @default false
-   */
+  /** Whether the user has chosen the path. No other mount may then lie above or below it. */
   readonly pathIsChosen?: boolean;
-  /**
-   * Whether the mount is read-only.
-   * @default false
-   */
+  /** Whether the mount is read-only. */
   readonly readOnly?: boolean;
 }
 
@@ -96,9 +80,7 @@ export interface HostPathPlan {
   readonly path: string;
 }
 
-/**
- * A ConfigMap that is mounted as files but not created with the component. The pods wait until it exists.
- */
+/** A ConfigMap that is mounted as files but not created with the component. The pods wait until it exists. */
 export interface ConfigMapMountPlan {
   /** Name of the volume in the pod. */
   readonly name: string;
@@ -106,15 +88,9 @@ export interface ConfigMapMountPlan {
   readonly configMapName: string;
   /** Absolute path of the folder in which its keys appear as files. */
   readonly path: string;
-  /**
-   * Whether a task of the workload creates it before this component is deployed.
-   * @default false
-   */
+  /** Whether a task of the workload creates it before this component is deployed. */
   readonly createdByTask?: boolean;
-  /**
-   * Whether the pods start without it. Its files appear when it is created.
-   * @default false
-   */
+  /** Whether the pods start without it. Its files appear when it is created. */
   readonly optional?: boolean;
 }
 
@@ -130,9 +106,7 @@ export interface SecretVariable {
   readonly key: string;
 }
 
-/**
- * A file that a component reads: configuration or a script.
- */
+/** A file that a component reads: configuration or a script. */
 export interface FilePlan {
   /** The file name without a folder. Files that end in `.sh` are executable. */
   readonly name: string;
@@ -170,9 +144,7 @@ export interface BorrowedFilePlan {
   readonly bytes?: number;
 }
 
-/**
- * A key of a Secret.
- */
+/** A key of a Secret. */
 export interface SecretKeyPlan {
   /** The Secret's name. */
   readonly secretName: string;
@@ -180,21 +152,13 @@ export interface SecretKeyPlan {
   readonly key: string;
 }
 
-/**
- * One file with several CA certificates. An init container joins them in each new pod.
- */
+/** One file with several CA certificates. An init container joins them in each new pod. */
 export interface CaBundlePlan {
   /** The Secrets with the key `ca.crt`. */
   readonly secretNames: string[];
-  /**
-   * The CA certificates under other keys.
-   * @default - none
-   */
+  /** The CA certificates under other keys. */
   readonly otherKeys?: SecretKeyPlan[];
-  /**
-   * Whether it also has the public roots, from `/etc/ssl/certs/ca-certificates.crt` of the image.
-   * @default false
-   */
+  /** Whether it also has the public roots, from `/etc/ssl/certs/ca-certificates.crt` of the image. */
   readonly publicRoots?: boolean;
   /** The image of the init container. It needs bash and awk. */
   readonly image: string;

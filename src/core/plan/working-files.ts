@@ -1,21 +1,14 @@
-/**
- * A file of the user's program.
- */
+/** A file of the user's program. */
 export interface WorkingFilePlan {
   /** The path below the working directory, with slashes: `model/layers.py`. */
   readonly path: string;
   /** The full content. A text that begins with `#!` is executable. */
   readonly content: string;
-  /**
-   * Whether the file is no text, and `content` is its Base64 encoding.
-   * @default false
-   */
+  /** Whether the file is no text, and `content` is its Base64 encoding. */
   readonly binary?: boolean;
 }
 
-/**
- * The files that an init container copies from an immutable ConfigMap into the working directory of each pod.
- */
+/** The files that an init container copies from an immutable ConfigMap into the working directory of each pod. */
 export interface WorkingFilesPlan {
   /** The files, sorted by path. */
   readonly files: WorkingFilePlan[];
@@ -36,9 +29,6 @@ export interface WorkingFilesPlan {
    * @default false - the name is that of the run, and other files need another run
    */
   readonly hashed?: boolean;
-  /**
-   * Whether the working directory is read-only.
-   * @default false
-   */
+  /** Whether the working directory is read-only. */
   readonly readOnly?: boolean;
 }

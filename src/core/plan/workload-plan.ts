@@ -15,16 +15,11 @@ import { SitePairPlan } from './site-pair';
 import { RebalancePlan } from './rebalance';
 import { TaskPlan } from './task';
 
-/**
- * The properties of an existing system that the rules check.
- */
+/** The properties of an existing system that the rules check. */
 export interface ExistingPlan {
   /** Whether clients connect over TLS. */
   readonly encrypted: boolean;
-  /**
-   * Whether its principals without credentials authenticate with settings of their own, such as a cloud identity.
-   * @default false
-   */
+  /** Whether its principals without credentials authenticate with settings of their own, such as a cloud identity. */
   readonly hasOtherLogins?: boolean;
 }
 
@@ -59,10 +54,7 @@ export interface WorkloadPlan {
    * @default - none: the tests cover everything
    */
   readonly unproven?: string;
-  /**
-   * One line for those who review the manifests, such as the cost of a failure. It becomes an annotation.
-   * @default - none
-   */
+  /** One line for those who review the manifests, such as the cost of a failure. It becomes an annotation. */
   readonly summary?: string;
   /** The guarantees. */
   readonly guarantees: GuaranteeFacts;
@@ -77,15 +69,9 @@ export interface WorkloadPlan {
   readonly components: ComponentPlan[];
   /** The groups of members that depend on each other. */
   readonly groups: GroupPlan[];
-  /**
-   * Volumes that the pods share.
-   * @default - none
-   */
+  /** Volumes that the pods share. */
   readonly claims?: ClaimPlan[];
-  /**
-   * The components whose pods all run on the same node, so that they can share a PVC with `ClaimAccess.ONE_NODE`.
-   * @default - none
-   */
+  /** The components whose pods all run on the same node, so that they can share a PVC with `ClaimAccess.ONE_NODE`. */
   readonly onOneNode?: string[];
   /**
    * The systems that it reads from and writes to.
@@ -116,10 +102,7 @@ export interface WorkloadPlan {
   readonly certificates: CertificatePlan[];
   /** One-shot tasks. */
   readonly tasks: TaskPlan[];
-  /**
-   * The resources that are declared inside the system. With built-in objects a task creates them.
-   * @default - none
-   */
+  /** The resources that are declared inside the system. With built-in objects a task creates them. */
   readonly contents?: ContentPlan[];
   /**
    * The users of the system. With built-in objects a task creates them.
@@ -129,7 +112,6 @@ export interface WorkloadPlan {
   /**
    * Options of the engine that only affect files, environment variables or commands. An operator generates these
    * itself, so it can't apply the options.
-   * @default - none
    */
   readonly builtinOptions?: string[];
   /**
@@ -137,10 +119,7 @@ export interface WorkloadPlan {
    * @default - the default of the renderer
    */
   readonly rebalance?: RebalancePlan;
-  /**
-   * Its backups.
-   * @default - none
-   */
+  /** Its backups. */
   readonly backup?: BackupPlan;
   /**
    * The backup from which it starts.

@@ -1,8 +1,6 @@
 import { ClaimAccess, ObjectStoreRequest } from '../plan';
 
-/**
- * A shared volume as plain data.
- */
+/** A shared volume as plain data. */
 export interface SharedVolumeRequest {
   /**
    * The name of an existing PVC.
@@ -28,25 +26,15 @@ export interface SharedVolumeRequest {
   readonly mountAt?: string;
 }
 
-/**
- * Storage outside of the pods: exactly one of the fields is set.
- */
+/** Storage outside of the pods: exactly one of the fields is set. */
 export interface StoreRequest {
-  /**
-   * An object store.
-   * @default - none
-   */
+  /** An object store. */
   readonly objects?: ObjectStoreRequest;
-  /**
-   * A shared volume.
-   * @default - none
-   */
+  /** A shared volume. */
   readonly volume?: SharedVolumeRequest;
 }
 
-/**
- * A store that a workload reads or writes.
- */
+/** A store that a workload reads or writes. */
 export interface StoreUse {
   /** The store. */
   readonly store: StoreRequest;

@@ -14,9 +14,7 @@ import {
 } from '../../core/plan';
 import { StoreUse } from '../../core/store/store';
 
-/**
- * A validated declaration of a batch job with all defaults filled in. An application creates a plan from it.
- */
+/** A validated declaration of a batch job with all defaults filled in. An application creates a plan from it. */
 export interface BatchRequest {
   /** The construct's path, for messages. */
   readonly path: string;
@@ -75,15 +73,9 @@ export interface BatchRequest {
   readonly secrets: SecretMountPlan[];
   /** ConfigMaps that its pods need to connect to them. */
   readonly configMaps: ConfigMapMountPlan[];
-  /**
-   * The object stores and shared volumes among them.
-   * @default - none
-   */
+  /** The object stores and shared volumes among them. */
   readonly stores?: StoreUse[];
-  /**
-   * The queue in which it waits.
-   * @default - none
-   */
+  /** The queue in which it waits. */
   readonly queue?: QueuePlan;
   /**
    * The short name of the operator that runs it.
@@ -92,10 +84,7 @@ export interface BatchRequest {
   readonly operatorName?: string;
   /** The platform. */
   readonly site: SitePlan;
-  /**
-   * The user's additions to the pods.
-   * @default - none
-   */
+  /** The user's additions to the pods. */
   readonly pods?: PodOptions;
   /**
    * The metrics exporter and how the metrics are scraped.

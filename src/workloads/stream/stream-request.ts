@@ -13,9 +13,7 @@ import {
 } from '../../core/plan';
 import { StoreRequest, StoreUse } from '../../core/store/store';
 
-/**
- * A validated declaration with all defaults filled in. An application creates a plan from it.
- */
+/** A validated declaration with all defaults filled in. An application creates a plan from it. */
 export interface StreamRequest {
   /** The construct's path, for messages. */
   readonly path: string;
@@ -39,20 +37,11 @@ export interface StreamRequest {
   readonly checkpointSeconds?: number;
   /** The sources that it reads and the sinks that it writes to. */
   readonly flows: FlowPlan[];
-  /**
-   * The declared clusters to which these belong.
-   * @default - none
-   */
+  /** The declared clusters to which these belong. */
   readonly servers?: FlowServer[];
-  /**
-   * The databases and keyspaces among them.
-   * @default - none
-   */
+  /** The databases and keyspaces among them. */
   readonly databases?: FlowDatabase[];
-  /**
-   * The object stores and shared volumes among them.
-   * @default - none
-   */
+  /** The object stores and shared volumes among them. */
   readonly stores?: StoreUse[];
   /** Secrets that its pods need to connect to them. */
   readonly secrets: SecretMountPlan[];
@@ -61,7 +50,6 @@ export interface StreamRequest {
   /**
    * The release: numbers and dots, without leading zeros. The plan must then have a component whose `run` is derived
    * from it.
-   * @default - none
    */
   readonly release?: string;
   /**
@@ -77,17 +65,13 @@ export interface StreamRequest {
   /**
    * Whether it is paused. It keeps its state. The plan must then have a component with `suspended`, or with
    * `job.suspended`.
-   * @default false
    */
   readonly suspended?: boolean;
   /** The guarantees. */
   readonly guarantees: GuaranteeFacts;
   /** The platform. */
   readonly site: SitePlan;
-  /**
-   * The user's additions to the pods.
-   * @default - none
-   */
+  /** The user's additions to the pods. */
   readonly pods?: PodOptions;
   /**
    * Registry, with an optional path, that replaces the one of the application's default images.

@@ -17,9 +17,7 @@ import {
   WorkloadPlan,
 } from '../../core/plan';
 
-/**
- * A slice of connected devices that several workers share.
- */
+/** A slice of connected devices that several workers share. */
 export interface DeviceSlice {
   /** The topology, which describes how the devices are connected: `4x4`. */
   readonly topology: string;
@@ -73,10 +71,7 @@ export interface TrainingRequest {
   readonly environment: Record<string, string>;
   /** Environment variables with values from Secrets. */
   readonly secretVariables: SecretVariable[];
-  /**
-   * Secrets that are mounted as files, such as the private CA of the stores.
-   * @default - none
-   */
+  /** Secrets that are mounted as files, such as the private CA of the stores. */
   readonly secrets?: SecretMountPlan[];
   /** Volumes that are deleted with the pods. */
   readonly volumes: VolumePlan[];
@@ -84,15 +79,9 @@ export interface TrainingRequest {
   readonly shared: SharedVolumePlan[];
   /** The PVCs that the pods share. */
   readonly claims: ClaimPlan[];
-  /**
-   * The cloud identity (such as an IAM role) that the pods use.
-   * @default - none
-   */
+  /** The cloud identity (such as an IAM role) that the pods use. */
   readonly identity?: CloudIdentity;
-  /**
-   * The object stores that the pods connect to, for egress rules.
-   * @default - none
-   */
+  /** The object stores that the pods connect to, for egress rules. */
   readonly stores?: ObjectStoreRequest[];
   /** Whether the pods run on interruptible nodes (spot nodes), which can be removed at any time. */
   readonly interruptible: boolean;
@@ -125,15 +114,9 @@ export interface TrainingRequest {
   readonly suspended: boolean;
   /** The checkpoints from which the work continues after a failure. */
   readonly progress: ProgressPlan;
-  /**
-   * The scheduler or queue that starts the pods together or not at all (gang scheduling).
-   * @default - none
-   */
+  /** The scheduler or queue that starts the pods together or not at all (gang scheduling). */
   readonly gangScheduler?: string;
-  /**
-   * The queue in which the work waits.
-   * @default - none
-   */
+  /** The queue in which the work waits. */
   readonly queue?: QueuePlan;
   /** The guarantees. */
   readonly guarantees: GuaranteeFacts;
