@@ -3,7 +3,6 @@ import { Construct, IConstruct } from 'constructs';
 import { admissionWarnings, withPlatformMinCpu } from './admission';
 import { BUILTIN_RENDERER } from './builtin/builtin-renderer';
 import { volumeOwnerWarnings } from './builtin/init-containers/volume-check';
-import { memoryEvictionWarnings } from './memory-eviction';
 import { checkNeighbours, registerDataSystem } from './neighbours';
 import { withPodOptions } from './pod-options';
 import { Renderer, Rendering } from './renderer';
@@ -14,10 +13,12 @@ import { Naming, addUniqueNameValidation } from './unique-names';
 import { unmountedVolumeWarnings } from './volume-references';
 import { WrittenObjects } from './written-objects';
 import { Declaration, fixedDeclaration, remainingConflicts } from '../core/guarantees/declaration';
+import { holdsData } from '../core/guarantees/groups';
 import { Problem, warn } from '../core/guarantees/message';
 import { addValidation } from '../core/guarantees/validation';
 import { ObjectEdit, verifyPlan } from '../core/guarantees/verify';
 import { WarningId } from '../core/guarantees/warning-ids';
+import { formatMiBOrGiB } from '../core/guarantees/words';
 import { cachedWhileReading, withReadCache } from '../core/manifests/write/read-cache';
 import {
   ComponentPlan,
@@ -296,4 +297,22 @@ export class PlannedWorkload {
     const { path } = this.scope.node;
     for (const warning of warnings) warn(id, typeof warning === 'string' ? warning : { path, ...warning });
   }
+}
+
+/**
+ * Warns of servers with data that request less memory than their limit.
+ * https://kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/
+ */
+function memoryEvictionWarnings(plan: WorkloadPlan): Omit<Problem, 'path'>[] {
+  return plan.components.flatMap((component) => {
+    const { memoryBytes, memoryRequestBytes } = component.resources;
+    if (memoryRequestBytes === undefined || !holdsData(plan, component)) return [];
+    return {
+      what: `memory of ${component.name}`,
+      problem:
+        `the pods request ${formatMiBOrGiB(memoryRequestBytes)} and may use ${formatMiBOrGiB(memoryBytes)}, so nodes that run short of memory evict them, ` +
+        'regardless of PodDisruptionBudgets and possibly several at once',
+      change: 'specify only the limit',
+    };
+  });
 }

@@ -2,10 +2,30 @@ import { CommonRequest, Declaration, Edit, GuaranteeName, PropEdits } from './de
 import { Fix, fix } from './fix';
 import { durableCheckpointIntervals } from './groups';
 import { Rule } from './rule';
-import { MIN_ZONES, suggestDeclaringZones } from './zones';
-import { Delivery, Failure, GuaranteeFacts, WorkloadPlan } from '../plan';
+import { Delivery, Failure, GuaranteeFacts, WorkloadPlan, SitePlan } from '../plan';
 
 /* The edits of the props that several constructs have. */
+
+/** With fewer zones, neither a majority nor two of three copies survive the loss of one zone. */
+const MIN_ZONES = 3;
+
+/** The call that declares the zones, for each platform. */
+const ZONES_EXAMPLE_BY_PLATFORM: Readonly<Record<string, string>> = {
+  'aks': "Platform.aks({ region: ..., zones: ['1', '2', '3'] })",
+  'eks': "Platform.eks({ region: ..., zones: ['a', 'b', 'c'] })",
+  'gke': "Platform.gke({ region: ..., zones: ['a', 'b', 'c'] })",
+  'on-prem': "Platform.onPrem({ zones: ['zone-1', 'zone-2', 'zone-3'] })",
+  'openshift': "Platform.openShift({ zones: ['zone-1', 'zone-2', 'zone-3'] })",
+};
+
+/** Returns a hint how to declare three zones. Without a platform the hint shows two examples. */
+function suggestDeclaringZones({ platform, zones }: SitePlan): Fix {
+  if (zones.length === MIN_ZONES - 1) return fix`add a third zone to the platform`;
+  const { aks, 'on-prem': onPrem } = ZONES_EXAMPLE_BY_PLATFORM;
+  return Object.hasOwn(ZONES_EXAMPLE_BY_PLATFORM, platform)
+    ? fix`declare three zones: ${ZONES_EXAMPLE_BY_PLATFORM[platform]}`
+    : fix`write ${aks}.applyTo(app) or ${onPrem}.applyTo(app) before the first chart`;
+}
 
 /** The rules that count pods, copies and zones. */
 export const COUNTING_RULES = [

@@ -1,3 +1,4 @@
+import { ApiObject } from 'cdk8s';
 import { IConstruct } from 'constructs';
 import { aksSite, AksProps } from './aks';
 import { eksSite, EksProps } from './eks';
@@ -5,9 +6,10 @@ import { gkeSite, GkeProps } from './gke';
 import { onPremSite, OnPremProps } from './on-prem';
 import { openShiftSite, OpenShiftProps } from './open-shift';
 import { AUTOSCALER_DRAIN_SECONDS, buildSitePlan } from './site';
-import { warnOfUnusedReplacements } from './unused-images';
-import { refuse } from '../guarantees/message';
+import { refuse, warn } from '../guarantees/message';
+import { addValidation } from '../guarantees/validation';
 import { SitePlan } from '../plan';
+import { hasToken } from '../props/tokens';
 
 /**
  * The platform of each construct. It is not stored in the tree, because context can't be changed after a construct has
@@ -143,4 +145,30 @@ export class Platform {
 /** The defaults without a platform. */
 function defaultSite(): SitePlan {
   return buildSitePlan({ path: 'Platform', platform: 'any', zones: [], drainSeconds: AUTOSCALER_DRAIN_SECONDS }, {});
+}
+
+/**
+ * Warns at synthesis of replacements that no object contains. A new version of the library changes default images,
+ * which would then be unpinned.
+ */
+function warnOfUnusedReplacements(root: IConstruct, path: string, images: Record<string, string>): void {
+  let checked = false;
+  const validate = () => {
+    if (checked) return;
+    checked = true;
+    const manifests = root.node
+      .findAll()
+      .filter(ApiObject.isApiObject)
+      .map((object) => JSON.stringify(object.toJson()));
+    for (const [image, replacement] of Object.entries(images)) {
+      if (hasToken(replacement) || manifests.some((text) => text.includes(replacement))) continue;
+      warn('image/unused-replacement', {
+        path,
+        what: `images['${image}']`,
+        problem: 'no construct uses this image',
+        change: 'remove it, or use the name that cdk8s-data images prints',
+      });
+    }
+  };
+  addValidation(root, validate);
 }

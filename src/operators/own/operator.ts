@@ -2,13 +2,13 @@ import { ApiObject, Chart } from 'cdk8s';
 import { Construct } from 'constructs';
 import { admissionManifests } from './admission';
 import { controllerPlan, webhookServiceName } from './controller-plan';
+import { ResourceScope } from './custom-resource';
 import { crdManifest, ResolvedResource, resolveCustomResource, WebhookTarget } from './definition';
 import { validateDefinitions } from './definition-check';
 import { registerResourceNames } from './names';
 import { OperatorProps, OperatorWebhook } from './operator-props';
 import { OperatorResource } from './operator-resource';
 import { readDefinitions } from './read-definitions';
-import { userRoles } from './user-roles';
 import { Certificates, secretNameForCertificate } from '../../core/certificates/certificates';
 import { WorkloadCertificates } from '../../core/certificates/workload-certificates';
 import { fixedDeclaration } from '../../core/guarantees/declaration';
@@ -16,6 +16,7 @@ import { refuse, refuseAll, warn } from '../../core/guarantees/message';
 import { nearestWord } from '../../core/guarantees/nearest';
 import { addValidation } from '../../core/guarantees/validation';
 import { verifyPlan } from '../../core/guarantees/verify';
+import type * as k8s from '../../core/manifests/k8s';
 import { UsageError } from '../../core/manifests/read/usage-error';
 import { PlannedObject } from '../../core/manifests/write/planned-object';
 import { WorkloadPlan } from '../../core/plan';
@@ -26,9 +27,50 @@ import { chartNamespace, resolveConstructName } from '../../core/props/construct
 import { withResolvedTokens } from '../../core/props/resolve-tokens';
 import { BuiltinWorkload } from '../../render/builtin/builtin-workload';
 import { workloadLabels } from '../../render/builtin/names';
+import { policyRule } from '../../render/builtin/rbac/role';
 import { withPodOptions } from '../../render/pod-options';
 import { validateObjectSizes } from '../../render/size-limits';
 import { addUniqueNameValidation } from '../../render/unique-names';
+
+/*
+ * The RBAC permissions of users. Kubernetes adds these rules to its roles view, edit and admin, each of which includes
+ * the previous one:
+ * https://kubernetes.io/docs/reference/access-authn-authz/rbac/#user-facing-roles
+ * As with built-in kinds, none of these roles may write a status.
+ */
+const VERBS_BY_ROLE: Record<string, string[]> = {
+  view: ['get', 'list', 'watch'],
+  edit: ['create', 'delete', 'patch', 'update'],
+  // this verb deletes all objects of a namespace in one call, so only the administrators of the namespace get it
+  admin: ['deletecollection'],
+};
+
+const SCALE_VERBS: Record<string, string[]> = { view: ['get'], edit: ['patch', 'update'], admin: [] };
+
+/** Returns the ClusterRoles that extend `view`, `edit` and `admin` to the namespaced custom resources. */
+function userRoles(prefix: string, labels: Record<string, string>, resources: ResolvedResource[]): k8s.ClusterRole[] {
+  const namespaced = resources.filter(({ scope }) => scope === ResourceScope.NAMESPACED);
+  if (namespaced.length === 0) return [];
+  return Object.entries(VERBS_BY_ROLE).map(([role, verbs]): k8s.ClusterRole => ({
+    apiVersion: 'rbac.authorization.k8s.io/v1',
+    kind: 'ClusterRole',
+    metadata: {
+      name: `${prefix}:${role}`,
+      labels: { ...labels, [`rbac.authorization.k8s.io/aggregate-to-${role}`]: 'true' },
+    },
+    rules: namespaced.flatMap((resource) => {
+      const { group: apiGroup, plural } = resource;
+      return [policyRule({ apiGroup, resource: plural, verbs }), ...scaleRules(resource, role)];
+    }),
+  }));
+}
+
+/** Returns the rules for the subresource `scale`, through which users read and change the number of pods. */
+function scaleRules({ group: apiGroup, plural, versions }: ResolvedResource, role: string): k8s.PolicyRule[] {
+  if (!versions.some(({ declared }) => declared.scale)) return [];
+  const verbs = SCALE_VERBS[role];
+  return verbs.length > 0 ? [policyRule({ apiGroup, resource: `${plural}/scale`, verbs })] : [];
+}
 
 /** k8s.io/api, apiextensions/v1, KubeAPIApprovedAnnotation. */
 const API_APPROVED_ANNOTATION = 'api-approved.kubernetes.io';

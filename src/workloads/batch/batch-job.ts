@@ -1,11 +1,12 @@
 import { ApiObject, App } from 'cdk8s';
 import { INetworkPolicyPeer, IPodSelector, NetworkPolicyPeerConfig, PodSelectorConfig } from 'cdk8s-plus-27';
 import { Construct } from 'constructs';
-import { resolveBatchAfter } from './after';
+import { BatchRequest } from './batch-application';
 import { BatchJobProps } from './batch-job-props';
 import { batchDeclaration } from './conflicts';
 import { resolveBatchJobName, resolveBatchRequest } from './request';
 import { connectFlows, mergeConnections } from '../../core/flow/connect';
+import { refuse } from '../../core/guarantees/message';
 import { declareRisks } from '../../core/guarantees/named-violations';
 import { Delivery, SitePlan, WorkloadPlan } from '../../core/plan';
 import { withoutUndefined } from '../../core/plan/absent';
@@ -13,6 +14,7 @@ import { resolveSite } from '../../core/platform/construct-site';
 import { withPlatformDefaults } from '../../core/platform/defaults';
 import { requireChartNamespace, resolveConstructName } from '../../core/props/construct';
 import { declareDecision } from '../../core/props/decision-object';
+import { afterPlan, checkAfterIsAllowed } from '../../render/after';
 import { BUILTIN_RENDERER } from '../../render/builtin/builtin-renderer';
 import { PlannedWorkload } from '../../render/planned-workload';
 import { Renderer } from '../../render/renderer';
@@ -168,4 +170,17 @@ function batchNaming(job: string, run?: string): Naming {
 function chooseRenderer(path: string, { operator }: BatchJobProps, namespaceName: string, site: SitePlan): Renderer {
   if (operator === undefined) return BUILTIN_RENDERER;
   return operator._mechanism(path, namespaceName, site);
+}
+
+/** Returns the work that a job waits for. */
+function resolveBatchAfter(path: string, namespaceName: string, props: BatchJobProps): Pick<BatchRequest, 'after'> {
+  const { after, scriptImage } = props;
+  if (after === undefined) {
+    if (scriptImage !== undefined) {
+      refuse({ path, what: 'scriptImage', problem: 'it has no effect without after', change: 'remove scriptImage' });
+    }
+    return {};
+  }
+  checkAfterIsAllowed(path, props.schedule !== undefined, props.suspended);
+  return { after: afterPlan(path, namespaceName, { construct: after, plan: after._plan }, props) };
 }

@@ -1,12 +1,14 @@
+import { ApiObject } from 'cdk8s';
 import { IConstruct } from 'constructs';
 import { limitIdentity, listAccounts } from './identity-limits';
-import { checkOwnEndpoint } from './own-endpoint';
-import { allowEgressToStore } from './store-egress';
 import { StoreGrantOptions } from './store-grant-options';
 import { grantCloudIdentity } from './store-identity';
 import { refuse } from '../../core/guarantees/message';
 import { replaceImage } from '../../core/manifests/image-fields';
+import type * as k8s from '../../core/manifests/k8s';
 import { memoize } from '../../core/manifests/lookups';
+import { podTemplatesIn } from '../../core/manifests/pod-specs';
+import { PlainObject } from '../../core/manifests/write/plain-object';
 import { ObjectStoreKind, ObjectStoreRequest, SecretMountPlan, StoreCaRequest } from '../../core/plan';
 import { withoutUndefined } from '../../core/plan/absent';
 import { Platform } from '../../core/platform/platform';
@@ -16,6 +18,8 @@ import { resolveStoreCredentials } from '../../core/store/access';
 import { caFile, commonKmsKey } from '../../core/store/encryption';
 import { kmsVariables, sdkVariables, storeUrl } from '../../core/store/variables';
 import { contentHash } from '../../render/builtin/content-hash';
+import { MANAGED_BY_LABEL, MANAGED_BY_VALUE } from '../../render/builtin/names';
+import { egressToDns, egressToStores } from '../../render/builtin/networking/egress/rules';
 import { recordGrantCa, addCaBundle } from '../cluster/clients/ca-bundle';
 import {
   recordGrantedVariables,
@@ -23,10 +27,46 @@ import {
   setMissingVariables,
 } from '../cluster/clients/client-variables';
 import { chooseContainers } from '../grantees/containers';
-import { GrantedValue, GranteeContainer } from '../grantees/grantee';
+import { GrantedValue, GranteeContainer, Grantee } from '../grantees/grantee';
 import { CallSite, resolveGrantees } from '../grantees/grantees';
-import { checkGrantRisks } from '../grantees/store-risks';
+import { toKubeLabelSelector } from '../grantees/label-selector';
+import { checkGrantRisks, refuseUnlessGrantAccepts } from '../grantees/store-risks';
 import { recordBucket } from '../grantees/workload-rights';
+
+/** A proxy in the same pod. */
+const LOCAL_ENDPOINT = /^https?:\/\/(localhost|127\.[\d.]+)(:|\/|$)/;
+
+/** Refuses a container whose own variable, which the grant keeps, names another endpoint than the store's. */
+function checkOwnEndpoint(
+  call: CallSite,
+  { object }: Grantee,
+  container: GranteeContainer,
+  { endpoint }: ObjectStoreRequest,
+  { endpointOnlyForS3, acceptedRisks = [] }: StoreGrantOptions,
+): void {
+  // The SDKs prefer the variable for S3.
+  const name = ['AWS_ENDPOINT_URL_S3', ...(endpointOnlyForS3 ? [] : ['AWS_ENDPOINT_URL'])].find((one) =>
+    container.hasVariable(one),
+  );
+  if (endpoint === undefined || name === undefined) return;
+  const own = object
+    ? readVariable(object, container.name, name)
+    : container.componentPlan?.().pod?.environment?.[name];
+  if (own === undefined || own.includes('$(') || LOCAL_ENDPOINT.test(own)) return;
+  if (own.replace(/\/$/, '') === endpoint.replace(/\/$/, '')) return;
+  refuseUnlessGrantAccepts(acceptedRisks, `variable ${name}`, {
+    ...call,
+    problem: `its container ${container.name} has its own ${name}, which sends the store's data to ${own}`,
+    change: 'remove that variable',
+  });
+}
+
+function readVariable(object: ApiObject, containerName: string, name: string): string | undefined {
+  return podTemplatesIn(object.toJson())
+    .flatMap(({ pod: { spec } }) => [...(spec.initContainers ?? []), ...spec.containers])
+    .find((container) => container.name === containerName)
+    ?.env?.find((variable) => variable.name === name)?.value;
+}
 
 /** The SDKs for JavaScript, Java and Go have no default region. Most compatible stores expect this one. */
 const DEFAULT_REGION = 'us-east-1';
@@ -212,4 +252,30 @@ function mountCa(container: GranteeContainer, { ca }: ObjectStoreRequest): void 
   const mount = caMount(ca);
   container.mount([{ volumeName: mount.name, path: mount.path, source: ca }]);
   container.trustInJava?.({ ...mount, name: `${mount.name}-java` });
+}
+
+/**
+ * Allows granted pods to connect to a store and to the service of its cloud identity, if their platform asks for egress
+ * rules.
+ */
+function allowEgressToStore(grantee: Grantee, store: ObjectStoreRequest): void {
+  const { construct, chart, namespaceName } = grantee;
+  const declared = Platform._appliedTo(construct)?._toSite().egress;
+  if (!declared || namespaceName === undefined) return;
+  const egress = withResolvedTokens(construct, declared);
+  const spec: k8s.NetworkPolicy['spec'] = {
+    egress: [egressToDns(egress), ...egressToStores(egress, namespaceName, [store])],
+    podSelector: toKubeLabelSelector(grantee.peer().toPodSelector()!.toPodSelectorConfig()),
+    policyTypes: ['Egress'],
+  };
+  // Stores with the same endpoint share a policy.
+  const name = `egress-to-bucket-${contentHash(spec, 8)}`;
+  const id = `NetworkPolicy-${name}-in-${namespaceName}`;
+  if (chart.node.tryFindChild(id)) return;
+  new PlainObject(chart, id, {
+    apiVersion: 'networking.k8s.io/v1',
+    kind: 'NetworkPolicy',
+    metadata: { name, namespace: namespaceName, labels: { [MANAGED_BY_LABEL]: MANAGED_BY_VALUE } },
+    spec,
+  } satisfies k8s.NetworkPolicy);
 }

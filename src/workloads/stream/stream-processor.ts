@@ -1,22 +1,32 @@
 import { ApiObject, App, Duration } from 'cdk8s';
 import { INetworkPolicyPeer, IPodSelector, NetworkPolicyPeerConfig, PodSelectorConfig } from 'cdk8s-plus-27';
 import { Construct } from 'constructs';
-import { connectStreamFlows } from './connections';
 import { checkGroupIsNotShared } from './consumer-groups';
-import { resolveMaxLag } from './max-lag';
 import { withPodsOnOneNode } from './one-node';
 import { resolveStreamRelease } from './release';
-import { resolveStateStore } from './state-store';
 import { StreamRequest } from './stream-request';
-import { streamDeclaration } from './stream-declaration';
 import { resolveStreamGuarantees, withDefaultDelivery } from './stream-guarantees';
 import { StreamProcessorProps, IStreamApplication } from './stream-processor-props';
 import { withSuspension } from './suspension';
-import { FlowClient, FlowOptions } from '../../core/flow/flow-client';
-import { refuse } from '../../core/guarantees/message';
+import { ISink, Sink } from '../../core/flow';
+import { connectFlows, mergeConnections } from '../../core/flow/connect';
+import { FlowClient, FlowOptions, FlowConnection } from '../../core/flow/flow-client';
+import { Declaration, PropEdits } from '../../core/guarantees/declaration';
+import { fix } from '../../core/guarantees/fix';
+import { refuse, warn } from '../../core/guarantees/message';
 import { declareRisks } from '../../core/guarantees/named-violations';
+import { Rule } from '../../core/guarantees/rule';
 import { storeExample } from '../../core/guarantees/store-example';
-import { Automation, Delivery, GuaranteeFacts, SitePlan, WorkloadPlan } from '../../core/plan';
+import {
+  Automation,
+  Delivery,
+  GuaranteeFacts,
+  SitePlan,
+  WorkloadPlan,
+  FlowDirection,
+  FlowEnd,
+  FlowPlan,
+} from '../../core/plan';
 import { resolveSite } from '../../core/platform/construct-site';
 import { withPlatformDefaults } from '../../core/platform/defaults';
 import { resolveAcceptedRisks, requireChartNamespace, resolveConstructName } from '../../core/props/construct';
@@ -24,7 +34,8 @@ import { declareDecision } from '../../core/props/decision-object';
 import { nearestDurationCode } from '../../core/props/hint-code';
 import { checkImageRegistry } from '../../core/props/image';
 import { withResolvedTokens } from '../../core/props/resolve-tokens';
-import { checkWholeNumber } from '../../core/props/values';
+import { checkWholeNumber, checkWholeSeconds } from '../../core/props/values';
+import { IStore, StoreRequest } from '../../core/store';
 import { BUILTIN_RENDERER } from '../../render/builtin/builtin-renderer';
 import { PlannedWorkload } from '../../render/planned-workload';
 import { Renderer } from '../../render/renderer';
@@ -240,4 +251,120 @@ function resolveCheckpointInterval(
     });
   }
   return { checkpointSeconds: seconds };
+}
+
+/**
+ * Returns the store of a processor's state. Its mount path can't be chosen, because checkpoints refer to their files by
+ * absolute paths.
+ */
+function resolveStateStore(path: string, state: IStore): StoreRequest {
+  const store = state._toRequest();
+  if (store.volume?.mountAt === undefined) return store;
+  const { mountAt, ...volume } = store.volume;
+  warn('stream/state-mount-ignored', {
+    path,
+    what: 'state',
+    problem: `mountAt: '${mountAt}' has no effect here, because the state has a fixed path`,
+    change: 'declare the volume of state without mountAt',
+  });
+  return { volume };
+}
+
+/** Returns `maxLag` for the request. @throws without `metrics` */
+function resolveMaxLag(path: string, { maxLag, metrics }: StreamProcessorProps): Pick<StreamRequest, 'maxLagSeconds'> {
+  if (maxLag === undefined) return {};
+  if (!metrics) {
+    refuse({
+      path,
+      what: 'maxLag',
+      problem: 'it is the threshold of an alert, and the processor has no metrics',
+      change: 'write metrics: Metrics.ofSystem()',
+    });
+  }
+  return { maxLagSeconds: checkWholeSeconds(path, 'maxLag', maxLag, 'Duration.minutes(10)') };
+}
+
+/** Connects a processor to its sources and sinks, and returns the flows and the files to mount. */
+function connectStreamFlows(path: string, { reads, writes, parallelism }: StreamProcessorProps, client: FlowClient) {
+  const connections = connectFlows(client, reads, writes);
+  const storeFlow = connections.find(({ store }) => store)?.flow;
+  if (storeFlow && !client.supportsStores) {
+    const [what, type] = storeFlow.direction === FlowDirection.IN ? ['reads', 'Source'] : ['writes', 'Sink'];
+    refuse({
+      path,
+      what,
+      problem: `this application can't be given access to the store ${storeFlow.name}`,
+      change: `write ${type}.external('${storeFlow.name}'), and configure the access in the program`,
+    });
+  }
+  warnOfIdleReaders(
+    path,
+    parallelism,
+    connections.filter(({ flow }) => flow.direction === FlowDirection.IN),
+  );
+  const servers = [...new Set(connections.flatMap(({ server }) => server ?? []))];
+  const databases = connections.flatMap(({ database }) => database ?? []);
+  return {
+    ...mergeConnections(connections),
+    ...(servers.length > 0 && { servers }),
+    ...(databases.length > 0 && { databases: [...new Map(databases.map((each) => [each.name, each])).values()] }),
+  };
+}
+
+/**
+ * Warns if the parallelism is higher than the number of partitions. Each partition has one reader, so the other readers
+ * get no records.
+ */
+function warnOfIdleReaders(path: string, parallelism: number, sources: FlowConnection[]): void {
+  const partitions = sources.reduce((sum, { partitionCount = Infinity }) => sum + partitionCount, 0);
+  if (sources.length === 0 || !(parallelism > partitions)) return;
+  warn('stream/idle-readers', {
+    path,
+    what: 'parallelism',
+    got: `${parallelism}, and ${partitions} ${partitions === 1 ? 'partition' : 'partitions'} in all topics that it reads`,
+    expected: `at most ${partitions}, because the other readers get no records`,
+    change: `write parallelism: ${partitions}, or give the topics more partitions`,
+  });
+}
+
+/** Returns the parts of a stream processor that its user can change, for the errors of rules. */
+function streamDeclaration(
+  application: IStreamApplication,
+  request: StreamRequest,
+  writes: ISink[] = [],
+): Declaration<StreamRequest> {
+  const unwrapped = writes.filter((sink) => !(sink instanceof Sink)).map(({ flowName }) => flowName);
+  return {
+    request,
+    plan: (edited) => {
+      const guarantees = withDefaultDelivery(edited.guarantees, edited.state !== undefined);
+      return withPodsOnOneNode(application._plan(withDefaultSinkUse({ ...edited, guarantees }, unwrapped)));
+    },
+    guarantees: ['survives', 'servesDuringMaintenance', 'delivery', 'recoveryPoint'],
+    props: request.flows.filter(mayHaveTransactions).map(transactionEdits),
+  };
+}
+
+/** Without `Delivery.EXACTLY_ONCE`, only the sinks that the user has wrapped are written in transactions. */
+function withDefaultSinkUse(request: StreamRequest, unwrapped: string[]): StreamRequest {
+  if (request.guarantees.delivery === Delivery.EXACTLY_ONCE) return request;
+  const flows = request.flows.map((flow) =>
+    flow.end === FlowEnd.TRANSACTIONAL && unwrapped.includes(flow.name) ? { ...flow, end: FlowEnd.PLAIN } : flow,
+  );
+  return { ...request, flows };
+}
+
+function mayHaveTransactions({ direction, end, lacksTransactions }: FlowPlan): boolean {
+  return direction === FlowDirection.OUT && end === FlowEnd.PLAIN && !lacksTransactions;
+}
+
+function transactionEdits(sink: FlowPlan): PropEdits<StreamRequest> {
+  const apply = (request: StreamRequest) => ({
+    ...request,
+    flows: request.flows.map((flow) => (flow === sink ? { ...flow, end: FlowEnd.TRANSACTIONAL } : flow)),
+  });
+  return {
+    rules: [Rule.DELIVERY_END_TO_END],
+    edits: [{ fix: fix`wrap it in Sink.transactional() if the program writes in transactions`, apply }],
+  };
 }

@@ -5,6 +5,7 @@ import { describeLostNodeCost } from './cost';
 import { DataSet } from './data-set';
 import { checkFolderWriters } from './folder-writers';
 import { resolveRunFolders, RunFolders } from './folders';
+import { TrainingRequest } from './framework';
 import { checkHiddenFailures } from './hidden-failures';
 import { checkCheckpointsAreUsed, checkTemporaryOutputs } from './lost-results';
 import { Ability, abilityFeatureName, neededAbilities } from './needs';
@@ -12,19 +13,22 @@ import { checkDataFromOtherJobs, outputAsData } from './output';
 import { addOutputPathValidation } from './output-paths';
 import { trainingPlan } from './plan';
 import { resolveTrainingRequest } from './request';
-import { ruleHints } from './rule-hints';
+import { SHELL_PROGRAM } from './shell';
 import { SingleProcess } from './single-process';
 import { findStartedScripts } from './started-scripts';
 import { TrainingJobProps } from './training-props';
-import { checkReferences } from './variable-references';
 import { checkScriptExists } from './working-files';
-import { declareRisks } from '../../core/guarantees/named-violations';
+import { Fix, fix, formatAlternatives } from '../../core/guarantees/fix';
+import { declareRisks, refuseUnlessAccepted } from '../../core/guarantees/named-violations';
+import { Rule } from '../../core/guarantees/rule';
 import { SitePlan, WorkloadPlan } from '../../core/plan';
 import { resolveSite } from '../../core/platform/construct-site';
 import { withPlatformDefaults } from '../../core/platform/defaults';
 import { requireChartNamespace, resolveConstructName } from '../../core/props/construct';
 import { declareDecision } from '../../core/props/decision-object';
+import { variableNames } from '../../core/props/pod';
 import { checkNamePart } from '../../core/props/values';
+import { referencedNames } from '../../core/props/variable-references';
 import { StoreUse } from '../../core/store/store';
 import { AwaitedJob } from '../../render/after';
 import { BUILTIN_RENDERER } from '../../render/builtin/builtin-renderer';
@@ -35,6 +39,76 @@ import { resolveWorkingFiles } from '../files/working-files';
 import { registerJobGrantee } from '../grantees/grantees';
 import { jobPodSelector } from '../grantees/pod-selector';
 import { recordBuckets } from '../grantees/workload-rights';
+
+/** A shell's reference to one of the library's variables. */
+const SHELL_REFERENCE =
+  /\$\{?((?:AFTER_)?CHECKPOINT_\w+|DATA_\w+|OUTPUT_DIR|TRIAL_\w+|PET_\w+|RUN_ID|TRAINING_RUN|PROGRESS_FILE|METRICS_PORT|(?:NODE_)?RANK|WORLD_SIZE|MASTER_ADDR)\b\}?/;
+
+/** The variables with a folder, each with the declaration that defines it. */
+const FOLDER_VARIABLES: [name: RegExp, declaration: string][] = [
+  [/^CHECKPOINT_DIR$/, 'checkpoints'],
+  [/^OUTPUT_DIR$/, 'output'],
+  [/^AFTER_CHECKPOINT_DIR$/, 'after, with a job that has checkpoints'],
+  [/^DATA_/, 'an entry of data with that name'],
+];
+
+/** Refuses references to the library's variables that would reach the trainer as text. */
+function checkReferences(request: TrainingRequest, { command = [], args = [] }: TrainingJobProps): void {
+  const { path, environment, pods } = request;
+  const defined = [...Object.keys(environment), ...variableNames(pods)];
+  const hasShell = [...command, ...args].some((word) => SHELL_PROGRAM.test(word));
+  const textsByProp = { command, args, 'pods.environment': Object.values(pods.environment ?? {}) };
+  for (const [what, texts] of Object.entries(textsByProp)) {
+    for (const name of referencedNames(...texts).filter((each) => !defined.includes(each))) {
+      const [, declaration] = FOLDER_VARIABLES.find(([pattern]) => pattern.test(name)) ?? [];
+      if (declaration === undefined) continue;
+      refuseUnlessAccepted(Rule.WORKLOAD_RUNNABLE, `${what}: ${name}`, {
+        path,
+        what,
+        problem: `the job has no variable ${name}, so the trainer gets the text $(${name}) as its folder`,
+        change: `declare ${declaration}`,
+      });
+    }
+    if (hasShell && what !== 'pods.environment') continue;
+    // A text with spaces may be a script that the trainer or the entry point passes to a shell.
+    const [reference, name] = SHELL_REFERENCE.exec(texts.filter((text) => !/\s/.test(text)).join('\n')) ?? [];
+    if (reference === undefined) continue;
+    refuseUnlessAccepted(Rule.WORKLOAD_RUNNABLE, `${what}: ${name}`, {
+      path,
+      what,
+      problem: `no shell replaces ${reference}, so the trainer gets that text`,
+      change: `write $(${name})`,
+    });
+  }
+}
+
+/** The time for a checkpoint in the hints, unless the platform leaves less. */
+const EXAMPLE_CHECKPOINT_SECONDS = 40;
+
+/** Returns the fixes in the props of a training, by the id of the rules whose own words are for other constructs. */
+function ruleHints(site: SitePlan, props: TrainingJobProps): Record<string, string> {
+  const checkpoints = suggestCheckpoints(site, props);
+  return {
+    // Kueue suspends the jobs of the training-operator only if it is configured to.
+    [Rule.GANG_ALL_OR_NOTHING.id]:
+      props.operator?.operatorName === 'training-operator'
+        ? fix`install Volcano, and write volcano: true in the TrainingOperator`
+        : fix`write queue: Kueue.existing({ version: '0.19.2' }).queue('research')`,
+    [Rule.CHECKPOINT_DURABLE.id]: formatAlternatives(
+      checkpoints,
+      fix`declare output and no framework, if the step only prepares or evaluates data`,
+    ),
+    ...(!props.checkpoints && {
+      [Rule.CHECKPOINT_INTERRUPTIBLE.id]: formatAlternatives(checkpoints, fix`write spot: false`),
+    }),
+  };
+}
+
+function suggestCheckpoints({ interruptible }: SitePlan, { spot }: TrainingJobProps): Fix {
+  const noticeSeconds = spot ? interruptible?.noticeSeconds : undefined;
+  const takes = Math.min(EXAMPLE_CHECKPOINT_SECONDS, noticeSeconds ?? Infinity);
+  return fix`write checkpoints: Checkpoints.claim('<claim>', { every: Duration.minutes(10), takes: Duration.seconds(${takes}) }); Checkpoints.create() and Checkpoints.store() take the same options`;
+}
 
 /**
  * The core construct for one run of a training job. Its pods train a model together, and each of them has an index and

@@ -1,6 +1,5 @@
-import { ApiObject, Chart } from 'cdk8s';
+import { ApiObject, Chart, JsonPatch } from 'cdk8s';
 import { IConstruct } from 'constructs';
-import { patchedPaths } from './patched-paths';
 import { KubeObject, objectNameOf } from '../../manifests/kube-object';
 import { groupByKeys, memoize } from '../../manifests/lookups';
 import {
@@ -13,7 +12,7 @@ import {
   RecordedObject,
   recordedName,
 } from '../../manifests/program-record';
-import { isMap } from '../../manifests/value';
+import { isMap, at } from '../../manifests/value';
 import { Author, creatorOf, grantedNamesOf, isCreatedByLibrary } from '../../manifests/write/authors';
 import { endFilesWith, FileEnding } from '../../manifests/write/file-endings';
 import type { PlainObject } from '../../manifests/write/plain-object';
@@ -144,4 +143,34 @@ function keyedByName(object: ApiObject): [string, ApiObject] {
   // the hash of a late name is slow to calculate
   const name = Reflect.get(object, 'nameWithoutHash') ?? object.name;
   return [nameKey(object.kind, { namespace: object.metadata.namespace, name }), object];
+}
+
+/** Returns the paths of the fields that patches have changed, with `[name]` or `[0]` for the items of lists. */
+function patchedPaths(patches: readonly JsonPatch[], manifest: unknown): string[][] {
+  return patches.flatMap((patch) => {
+    const { op, path, from, value } = patch._toJson();
+    if (op === 'test') return [];
+    return [fieldPath(manifest, path, value), ...(op === 'move' ? [fieldPath(manifest, from)] : [])];
+  });
+}
+
+/** A patch of an item without a name counts for its whole list, in which it may have moved the others. */
+function fieldPath(manifest: unknown, pointer: string, value?: unknown): string[] {
+  const keys = pointer.split('/').slice(1);
+  const path: string[] = [];
+  let parent = manifest;
+  for (const [i, escaped] of keys.entries()) {
+    const key = escaped.replaceAll('~1', '/').replaceAll('~0', '~');
+    if (Array.isArray(parent)) {
+      const isLast = i === keys.length - 1;
+      parent = isLast ? value : parent[Number(key)];
+      const name = at(parent, 'name') ?? at(parent, 'metadata', 'name');
+      if (typeof name !== 'string' && (isLast || !isMap(parent))) break;
+      path.push(`[${name ?? key}]`);
+    } else {
+      parent = at(parent, key);
+      path.push(key);
+    }
+  }
+  return path;
 }

@@ -1,14 +1,19 @@
 import { Construct } from 'constructs';
 import { autoscalerSettings } from './autoscaling';
+import { operations } from './operations';
 import { ExistingFlinkOperatorOptions, FlinkOperatorProps, FlinkWatchOptions } from './props';
 import { FLINK_OPERATOR } from './release';
-import { flinkRenderer } from './renderer';
+import { podConnections } from './render/access';
+import { flinkDeployment, FlinkOperatorConfig } from './render/flink-deployment';
+import { FLINK_CONFIG_MOUNT } from './render/state-guard';
 import { flinkOperatorValues } from './values';
 import { refuse } from '../../../core/guarantees/message';
-import { SitePlan } from '../../../core/plan';
+import { SitePlan, WorkloadPlan } from '../../../core/plan';
 import { InheritedProps } from '../../../core/platform/defaults';
 import { formatValue } from '../../../core/props/values';
 import { checkOperatorUsable } from '../../../operators/custom-resources/custom-renderer';
+import { customJobWorkload } from '../../../operators/custom-resources/custom-workload';
+import { FreeFields } from '../../../operators/custom-resources/field-decisions';
 import { resolveExistingOperator, ExistingOperator } from '../../../operators/install/existing-operator';
 import { InstalledOperator } from '../../../operators/install/installed-by-construct';
 import { OperatorInstance } from '../../../operators/install/operator-instance';
@@ -17,6 +22,35 @@ import { resolveWatchedNamespaces } from '../../../operators/install/watches';
 import { IInstalledOperator } from '../../../render/operator/installed-operator';
 import { IStreamOperator } from '../../../render/operator/stream-operator';
 import { Renderer } from '../../../render/renderer';
+import { hasDeletedRecordsGuard } from '../deleted-records';
+
+const NONCES = ['job.{autoscalerReset,checkpointTrigger,savepointTrigger}Nonce', 'restartNonce'];
+
+function freeFields({ components }: WorkloadPlan): FreeFields {
+  if (!components.some(hasDeletedRecordsGuard)) return { FlinkDeployment: { free: [...NONCES, 'logConfiguration'] } };
+  const harm = 'make the job skip records that Kafka has deleted, unless it keeps the lines for the appender `deleted`';
+  return { FlinkDeployment: { free: NONCES, risks: [{ harm, fields: ['logConfiguration'] }] } };
+}
+
+/**
+ * Returns the renderer for stream processors on a version of the Flink operator. For each change, the operator stops
+ * the job and restores its state.
+ */
+function flinkRenderer(operator: FlinkOperatorConfig): Renderer {
+  const name = `flink-operator ${operator.version}`;
+  return {
+    name,
+    issuesCertificates: false,
+    podCreator: operator.standalone ? undefined : 'JobManager',
+    operations: operations(operator.settings['job.autoscaler.enabled'] === 'true'),
+    render: (scope, plan) =>
+      customJobWorkload(scope, plan, name, (current) => flinkDeployment(scope.node.path, current, operator), {
+        pods: podConnections(plan),
+        volumes: [FLINK_CONFIG_MOUNT.name],
+        freeFields: freeFields(plan),
+      }),
+  };
+}
 
 /** The operator's mode and settings for stream processors. */
 interface DeploymentOptions {

@@ -2,13 +2,13 @@ import { Chart } from 'cdk8s';
 import { Construct, IConstruct } from 'constructs';
 import { ClientConnection, clientProperties } from './client-properties';
 import { checkDerivedGroups, GroupHost } from './derived-groups';
-import { checkGroupIsUnused, checkInternalPrefixes } from './internal-topics';
 import { KafkaFlowClient } from './kafka-flow-client';
 import { BrokerUse, checkGroupsStayInNamespace, checkTopicsAgree, Consumer } from './shared-brokers';
+import { refuseUnlessAccepted } from '../../../core/guarantees/named-violations';
+import { Rule } from '../../../core/guarantees/rule';
 import { KafkaGrantOptions, KafkaTopic, KafkaTopicOptions, TopicContext, warnOfRemovalPolicy } from '../kafka-topic';
-import { KafkaUser } from '../kafka-user';
+import { KafkaUser, KafkaAcl } from '../kafka-user';
 import { kafkaVariables } from '../kafka-variables';
-import { checkTransactionalIds } from './transactional-ids';
 import { FlowClient } from '../../../core/flow/flow-client';
 import { refuse } from '../../../core/guarantees/message';
 import { addValidation } from '../../../core/guarantees/validation';
@@ -294,4 +294,95 @@ const DEFAULT_MAX_TRANSACTION_MS = 15 * 60 * 1000;
 /** The longest transaction timeout. The brokers reject clients that request a longer one. */
 function readMaxTransactionSeconds(config: Record<string, string>): number {
   return Math.floor(Number(config['transaction.max.timeout.ms'] ?? DEFAULT_MAX_TRANSACTION_MS) / 1000);
+}
+
+interface AclHolder {
+  readonly user: KafkaUser;
+  readonly acl: KafkaAcl;
+}
+
+/**
+ * Refuses each prefix that covers transactional ids of another user. A producer that takes such an id fences the other
+ * user's producer, and aborts its open transaction.
+ */
+function checkTransactionalIds(path: string, users: KafkaUser[], clients: KafkaFlowClient[]): void {
+  const processors = new Map(clients.map(({ user, client }) => [user, client]));
+  const holders: AclHolder[] = users.flatMap((user) =>
+    user.rights
+      .filter(
+        ({ resourceType, operation }) => resourceType === 'TRANSACTIONAL_ID' && ['ALL', 'WRITE'].includes(operation),
+      )
+      .map((acl) => ({ user, acl })),
+  );
+  // checkInternalPrefixes() reports an overlap between two Kafka Streams applications
+  const isStreams = ({ user }: AclHolder) => processors.get(user)?.createsInternalTopics;
+
+  for (const holder of holders) {
+    const { resourceName: prefix, prefixed } = holder.acl;
+    if (!prefixed) continue;
+    const covered = holders.find(
+      (other) => coversIdsOfOtherUser(holder, other) && !(isStreams(holder) && isStreams(other)),
+    );
+    if (!covered) continue;
+    const processor = processors.get(holder.user) ?? processors.get(covered.user);
+    const problem =
+      `the prefix '${prefix}' includes '${covered.acl.resourceName}' of the user '${covered.user.userName}', ` +
+      "so it may fence that user's producers and abort their transactions";
+    const change = processor
+      ? `rename ${processor.path} if it has not run yet, so that neither prefix begins with the other`
+      : "give each user a transactionalIdPrefix that no other begins with, such as 'web.' and 'web-admin.'";
+    const what = `transactional ids of '${holder.user.userName}'`;
+    refuseUnlessAccepted(Rule.SECURITY_LEAST_PRIVILEGE, `transactional ids ${prefix}`, { path, what, problem, change });
+  }
+}
+
+function coversIdsOfOtherUser({ user, acl }: AclHolder, other: AclHolder): boolean {
+  return other.acl.resourceName.startsWith(acl.resourceName) && !user._sharesAclsWith(other.user);
+}
+
+/*
+ * Kafka Streams derives its consumer group, its transactional IDs and the names of its internal topics from its
+ * application id. The names of the topics depend on the program, so permissions are granted for a prefix.
+ */
+
+/** Refuses a client whose consumer group another processor uses. */
+function checkGroupIsUnused(client: FlowClient, others: KafkaFlowClient[]): void {
+  const group = client.consumerGroup ?? client.name;
+  const other = others.find(
+    (one) => one.group === group && (client.createsInternalTopics || one.client.createsInternalTopics),
+  );
+  if (!other) return;
+  refuse({
+    path: client.path,
+    what: 'reads',
+    problem: `${other.client.path} also uses the consumer group '${group}', so each of the two programs would get only some of the partitions`,
+    change: `give ${client.createsInternalTopics ? client.path : other.client.path} another applicationId`,
+  });
+}
+
+/**
+ * Refuses each client whose prefix also covers declared topics, or the internal topics and transactions of another
+ * processor.
+ */
+function checkInternalPrefixes(clients: KafkaFlowClient[], topicNames: string[]): void {
+  for (const { client, group } of clients) {
+    if (!client.createsInternalTopics) continue;
+    const prefix = `${group}-`;
+    const covered = [
+      ...topicNames
+        .filter((name) => name.startsWith(prefix) && !/-(changelog|repartition)$/.test(name))
+        .map((name) => ({ name: `topic ${name}`, words: `the topic '${name}'` })),
+      ...clients
+        .filter((other) => other.client.createsInternalTopics && other.group.startsWith(prefix))
+        .map((other) => ({ name: `topics of ${other.group}`, words: `the internal topics of ${other.client.path}` })),
+    ];
+    for (const { name, words } of covered) {
+      refuseUnlessAccepted(Rule.SECURITY_LEAST_PRIVILEGE, `applicationId: ${name}`, {
+        path: client.path,
+        what: 'applicationId',
+        problem: `it may write and delete all topics that begin with '${prefix}', which includes ${words}`,
+        change: `write applicationId: '${group}.app' if it has not run yet`,
+      });
+    }
+  }
 }

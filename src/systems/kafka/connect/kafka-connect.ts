@@ -10,7 +10,6 @@ import { Construct } from 'constructs';
 import { KafkaCaptureOptions } from './capture/capture-options';
 import { DEBEZIUM_PLUGIN, hasDebezium } from './capture/debezium';
 import { KafkaCapture } from './capture/kafka-capture';
-import { allowEgress } from './egress';
 import { checkJdbcVerifiesServer, checkUsesOwnGrant } from './granted-variables';
 import { INTERNAL_TOPICS, internalTopicName, SYSTEM, WORKER } from './identity';
 import { KafkaConnectProps } from './kafka-connect-props';
@@ -26,6 +25,8 @@ import { refuse } from '../../../core/guarantees/message';
 import { acceptsRisk, declareRisks } from '../../../core/guarantees/named-violations';
 import { Rule } from '../../../core/guarantees/rule';
 import { addValidation } from '../../../core/guarantees/validation';
+import type * as k8s from '../../../core/manifests/k8s';
+import { PlainObject } from '../../../core/manifests/write/plain-object';
 import { oncePerSynthesis } from '../../../core/manifests/write/single-validation';
 import { ContentPlan, Delivery, SecretMountPlan, WorkloadPlan } from '../../../core/plan';
 import { resolveSite } from '../../../core/platform/construct-site';
@@ -38,10 +39,12 @@ import { withResolvedTokens } from '../../../core/props/resolve-tokens';
 import { resolveResources } from '../../../core/props/resources';
 import { formatValue, checkWholeNumber, checkNamePart } from '../../../core/props/values';
 import { BUILTIN_RENDERER } from '../../../render/builtin/builtin-renderer';
+import { objectMetadata } from '../../../render/builtin/manifest';
 import { COMPONENT_LABEL, INSTANCE_LABEL, NAME_LABEL } from '../../../render/builtin/names';
+import { tcpPorts } from '../../../render/builtin/networking/egress/rules';
 import { PlannedWorkload } from '../../../render/planned-workload';
 import { grantedVariablesOf } from '../../../workloads/cluster/clients/client-variables';
-import { downloadVariables, resolveDownloads } from '../../../workloads/cluster/downloads';
+import { downloadVariables, resolveDownloads, parseDestination } from '../../../workloads/cluster/downloads';
 import { GranteeContainer } from '../../../workloads/grantees/grantee';
 import { registerJobGrantee, forwardGrantsToJob } from '../../../workloads/grantees/grantees';
 import { resolveStreamGuarantees } from '../../../workloads/stream/stream-guarantees';
@@ -335,5 +338,28 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
       const problem = `the Secrets ${mounted.secretName} and ${secret.secretName} would both be mounted at ${secret.path}`;
       refuse({ path: this.node.path, what: 'addMirror', problem, change: 'give the new cluster another clusterName' });
     }
+  }
+}
+
+/**
+ * Allows the workers to connect to the ports of addresses outside of the program, if the platform enables egress rules.
+ * A NetworkPolicy can't name a host, so it allows all hosts.
+ */
+function allowEgress(
+  scope: Construct,
+  plan: WorkloadPlan,
+  podLabels: Record<string, string>,
+  addresses: string[],
+): void {
+  if (!plan.site.egress) return;
+  for (const port of addresses.flatMap((address) => parseDestination(address).ports)) {
+    const name = `${plan.name}-egress-to-${port}`;
+    if (scope.node.tryFindChild(name)) continue;
+    new PlainObject(scope, name, {
+      apiVersion: 'networking.k8s.io/v1',
+      kind: 'NetworkPolicy',
+      metadata: objectMetadata(plan, name, WORKER),
+      spec: { egress: [{ ports: tcpPorts([port]) }], podSelector: { matchLabels: podLabels }, policyTypes: ['Egress'] },
+    } satisfies k8s.NetworkPolicy);
   }
 }

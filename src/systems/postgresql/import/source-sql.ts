@@ -1,8 +1,6 @@
 import { createdByUserCondition, RELATIONS, TARGET } from './catalog';
-import { ENCODING_CHECK } from './encoding';
 import { PRINT_REFRESH } from './materialized-views';
 import { LIMITED_IN_TARGET, NAMESAKE_WARNINGS, PRINT_NAMESAKE_PRIVILEGES } from './namesakes';
-import { OMITTED_OBJECTS_WARNINGS, PRINT_OMITTED_ENTRIES } from './omitted-objects';
 import { POLICY_WARNINGS, PRINT_POLICY_CHANGES } from './policies';
 import { GRANTEES_OF_TARGET, MAP_ROLES, MAP_ROLES_FILE, UNMAPPED_ROLES_WARNING } from './roles';
 import { SETTINGS_OF_TARGET, SETTINGS_WARNING } from './settings';
@@ -16,6 +14,81 @@ import { sqlFile } from '../setup/sql-file';
  * The SQL with which import.sh inspects the source. It needs no superuser, and changes nothing. Each line of a report
  * begins with `obstacle` or `warning`.
  */
+
+/*
+ * The objects of the source that only a superuser can create, and that the import leaves out with a warning.
+ */
+
+/** Returns the condition that the owner of the database owns a type in the copy. An array belongs to its element. */
+function isOwnType(type: string): string {
+  return `EXISTS (SELECT FROM pg_type WHERE ${type} IN (oid, typarray) AND ${createdByUserCondition('pg_type')}
+        AND NOT EXISTS (SELECT FROM pg_type AS element WHERE element.typarray = pg_type.oid))`;
+}
+
+/** A cast needs the owner of one of its types, and without a function a superuser. */
+const CASTS = `(SELECT castmethod, castfunc, castcontext, format('CAST (%s AS %s)', castsource::regtype, casttarget::regtype) AS name, oid AS cast_oid FROM pg_cast
+    WHERE ${createdByUserCondition('pg_cast')} AND (castmethod = 'b' OR NOT (${isOwnType('castsource')} OR ${isOwnType('casttarget')}))) AS casts`;
+
+const EVENT_TRIGGERS = `pg_event_trigger WHERE :'omits_event_triggers' AND evtname <> '${IDENTITY_TRIGGER}'
+  AND ${createdByUserCondition('pg_event_trigger')}`;
+
+/**
+ * Prints patterns for the lines of `pg_restore --list`, which begin with a number, the catalog and the OID. The event
+ * trigger of a capture is omitted silently, with its schema, because the setup Job installs its own.
+ */
+const PRINT_OMITTED_ENTRIES = `
+SELECT format('^[0-9]+; %s %s ', 'pg_cast'::regclass::oid, cast_oid) FROM ${CASTS}
+UNION SELECT '^[0-9; ]+ COMMENT - ' || regexp_replace(name, '[].[(){}*+?|^$]', '\\\\\\&', 'g') FROM ${CASTS}
+UNION SELECT '^[0-9; ]+ (SCHEMA -|FUNCTION|EVENT TRIGGER -) ${IDENTITY_TRIGGER} '
+UNION SELECT '^[0-9; ]+ (COMMENT - )?EVENT TRIGGER ' FROM ${EVENT_TRIGGERS};`;
+
+const CASTS_WARNING = `
+SELECT format('warning: the %1$s is not copied, because only a superuser can create it. To create it, run: CREATE %1$s %2$s%3$s;', name,
+    CASE castmethod WHEN 'b' THEN 'WITHOUT FUNCTION' WHEN 'i' THEN 'WITH INOUT' ELSE 'WITH FUNCTION ' || castfunc::regprocedure END,
+    CASE castcontext WHEN 'i' THEN ' AS IMPLICIT' WHEN 'a' THEN ' AS ASSIGNMENT' END)
+  FROM ${CASTS} ORDER BY 1;`;
+
+const EVENT_TRIGGERS_WARNING = `
+SELECT format('warning: the event trigger %1$I is not copied. To create it, run: CREATE EVENT TRIGGER %1$I ON %2$I%3$s EXECUTE FUNCTION %4$s;%5$s',
+    evtname, evtevent, (SELECT ' WHEN TAG IN (' || string_agg(quote_literal(tag), ', ') || ')' FROM unnest(evttags) AS tag), evtfoid::regprocedure,
+    format(' ALTER EVENT TRIGGER %I %s;', evtname,
+      CASE evtenabled WHEN 'D' THEN 'DISABLE' WHEN 'A' THEN 'ENABLE ALWAYS' WHEN 'R' THEN 'ENABLE REPLICA' ELSE 'ENABLE' END))
+  FROM ${EVENT_TRIGGERS} ORDER BY 1;`;
+
+const OMITTED_OBJECTS_WARNINGS = [CASTS_WARNING, EVENT_TRIGGERS_WARNING];
+
+/** The byte sequences of UTF-8, from RFC 3629, section 4. In SQL_ASCII a regular expression matches bytes. */
+const TAIL = '[\\x80-\\xbf]';
+const UTF8 = `^(?:${[
+  '[\\x01-\\x7f]',
+  `[\\xc2-\\xdf]${TAIL}`,
+  `\\xe0[\\xa0-\\xbf]${TAIL}`,
+  `[\\xe1-\\xec\\xee\\xef]${TAIL}{2}`,
+  `\\xed[\\x80-\\x9f]${TAIL}`,
+  `\\xf0[\\x90-\\xbf]${TAIL}{2}`,
+  `[\\xf1-\\xf3]${TAIL}{3}`,
+  `\\xf4[\\x80-\\x8f]${TAIL}{2}`,
+].join('|')})*$`;
+
+const OBSTACLE =
+  'obstacle: the source has the encoding SQL_ASCII, and %s values in %s.%I are not valid UTF-8. If they are Latin-1, run in the source: %s';
+
+/**
+ * Reports the columns of a source in SQL_ASCII that the target would reject. That encoding accepts any bytes, so the
+ * check reads each table once. It skips the types without text, such as numbers and dates.
+ */
+const ENCODING_CHECK = `
+SELECT format('SELECT format(%L, invalid, %L, attname, repair) FROM (SELECT unnest(ARRAY[%s]) AS invalid, unnest(%L::text[]) AS attname, unnest(%L::text[]) AS repair FROM ONLY %s) AS columns WHERE invalid > 0',
+    '${OBSTACLE}', name,
+    string_agg(format('count(*) FILTER (WHERE %s)', is_invalid), ', ' ORDER BY attnum), array_agg(attname ORDER BY attnum),
+    array_agg(format('UPDATE ONLY %1$s SET %2$I = convert_from(convert(convert_to(%2$I::text, ''SQL_ASCII''), ''LATIN1'', ''UTF8''), ''SQL_ASCII'')::%3$s WHERE %4$s;',
+      name, attname, atttypid::regtype, is_invalid) ORDER BY attnum), name)
+  FROM ${RELATIONS} JOIN pg_attribute ON attrelid = relations.oid JOIN pg_type ON pg_type.oid = atttypid,
+    format('%I::text !~ %L', attname, E'${UTF8.replace(/\\/g, '\\\\')}') AS is_invalid
+  WHERE current_setting('server_encoding') = 'SQL_ASCII' AND relkind = 'r' AND attnum > 0
+    AND typcategory NOT IN ('B', 'D', 'G', 'I', 'N', 'T', 'V') AND typname NOT IN ('bytea', 'uuid')
+    AND has_schema_privilege(relnamespace, 'USAGE') AND has_table_privilege(relations.oid, 'SELECT')
+  GROUP BY name ORDER BY name \\gexec`;
 
 /** The order of text in a database. The columns for ICU and the built-in provider have other names in each version. */
 const LOCALE = `(SELECT coalesce(fields ->> 'datlocale', fields ->> 'daticulocale', fields ->> 'datcollate')

@@ -1,10 +1,13 @@
 import { Construct } from 'constructs';
+import { BATCH_OPERATIONS, STREAM_OPERATIONS } from './operations';
 import { ExistingSparkOperatorOptions, SparkOperatorProps } from './props';
 import { SPARK_OPERATOR } from './release';
-import { sparkRenderer } from './renderer';
+import { sparkObjects } from './render/objects';
 import { sparkOperatorValues } from './values';
 import { SitePlan } from '../../../core/plan';
 import { checkOperatorUsable } from '../../../operators/custom-resources/custom-renderer';
+import { customJobWorkload } from '../../../operators/custom-resources/custom-workload';
+import { FreeFields } from '../../../operators/custom-resources/field-decisions';
 import { resolveExistingOperator, ExistingOperator } from '../../../operators/install/existing-operator';
 import { InstalledOperator } from '../../../operators/install/installed-by-construct';
 import { OperatorInstance } from '../../../operators/install/operator-instance';
@@ -13,6 +16,26 @@ import { resolveWatchedNamespaces } from '../../../operators/install/watches';
 import { IBatchOperator } from '../../../render/operator/batch-operator';
 import { IStreamOperator } from '../../../render/operator/stream-operator';
 import { Renderer } from '../../../render/renderer';
+
+const FREE_SPEC_FIELDS = ['batchScheduler', 'batchSchedulerOptions', 'deps'];
+const FREE_FIELDS: FreeFields = {
+  SparkApplication: { free: FREE_SPEC_FIELDS },
+  ScheduledSparkApplication: { free: FREE_SPEC_FIELDS.map((field) => `template.${field}`) },
+};
+
+/** Returns the renderer for a version of the Spark operator. `usesVolcano`: whether the operator creates PodGroups. */
+function sparkRenderer(version: string, usesVolcano: boolean): Renderer {
+  const name = `spark-operator ${version}`;
+  return {
+    name,
+    issuesCertificates: false,
+    operationsOf: ({ components }) => (components.some(({ job }) => job) ? BATCH_OPERATIONS : STREAM_OPERATIONS),
+    render: (scope, plan) =>
+      customJobWorkload(scope, plan, name, (current) => sparkObjects(scope.node.path, current, usesVolcano), {
+        freeFields: FREE_FIELDS,
+      }),
+  };
+}
 
 /**
  * A Spark operator in a Kubernetes cluster, whether this app installs it or not. It runs batch jobs and stream

@@ -1,5 +1,4 @@
 import { ContainerResources } from 'cdk8s-plus-27';
-import { EVALUATOR, rolesWithTfConfig, TASK_PORT, TaskRole } from './tf-config';
 import { refuse } from '../../../core/guarantees/message';
 import { SuccessPolicy, RolePlan, WorkloadPlan } from '../../../core/plan';
 import { withoutUndefined } from '../../../core/plan/absent';
@@ -9,6 +8,41 @@ import { ITrainingFramework, TrainingRequest } from '../../../workloads/training
 import { gangPlan } from '../../../workloads/training/gang';
 import { PodResources, resolvePodResources } from '../../../workloads/training/scratch';
 import { checkNoTorchrun } from '../pytorch/launchers';
+
+/** A role and the number of its tasks. */
+interface TaskRole {
+  readonly name: string;
+  readonly replicas: number;
+}
+
+/** The port of the tasks. It is also the port of a TFJob. */
+const TASK_PORT = 2222;
+
+/**
+ * The evaluator is not part of the cluster that trains:
+ * https://www.tensorflow.org/api_docs/python/tf/distribute/ParameterServerStrategy
+ */
+const EVALUATOR = 'evaluator';
+
+/**
+ * Returns each role with its variable TF_CONFIG. The variable contains the addresses of all tasks, and the role and
+ * index of the task itself, in the format of TensorFlow's TFConfigClusterResolver:
+ * https://www.tensorflow.org/guide/distributed_training
+ */
+function rolesWithTfConfig(tasks: TaskRole[]): RolePlan[] {
+  let next = 0;
+  const cluster: Record<string, string[]> = {};
+  for (const { name, replicas } of tasks) {
+    const addresses = Array.from({ length: replicas }, (_, index) => `{host:${next + index}}:${TASK_PORT}`);
+    next += replicas;
+    if (name !== EVALUATOR) cluster[name] = addresses;
+  }
+  return tasks.map(({ name, replicas }) => ({
+    name,
+    replicas,
+    environment: { TF_CONFIG: `{"cluster":${JSON.stringify(cluster)},"task":{"index":{index},"type":"${name}"}}` },
+  }));
+}
 
 /**
  * Options of synchronous training.

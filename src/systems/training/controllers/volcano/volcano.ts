@@ -1,20 +1,44 @@
 import { Construct } from 'constructs';
 import { ExistingVolcanoOptions, VolcanoProps } from './props';
-import { VolcanoQueue } from './queue';
 import { VOLCANO } from './release';
 import { volcanoJob } from './render';
 import { volcanoValues } from './values';
-import { SitePlan } from '../../../../core/plan';
+import { SitePlan, QueuePlan } from '../../../../core/plan';
 import { checkOperatorUsable, trainingOperatorRenderer } from '../../../../operators/custom-resources/custom-renderer';
 import { resolveExistingOperator, ExistingOperator } from '../../../../operators/install/existing-operator';
 import { InstalledOperator } from '../../../../operators/install/installed-by-construct';
 import { excludedNamespaces, requireWatchedNamespaces } from '../../../../operators/install/namespace-choice';
 import { resourceQuantities } from '../../../../operators/install/resources';
 import { resolveWatchedNamespaces } from '../../../../operators/install/watches';
+import { checkQueueName, SPARK_QUEUE_KIND, VOLCANO_SCHEDULER } from '../../../../operators/queues';
 import { IInstalledOperator } from '../../../../render/operator/installed-operator';
 import { ITrainingController } from '../../../../render/operator/training-controller';
 import { IWorkQueue } from '../../../../render/operator/work-queue';
 import { Renderer } from '../../../../render/renderer';
+import { PYTORCH_JOB, TF_JOB, VOLCANO_JOB } from '../abilities';
+
+/** A queue of Volcano. Built-in Jobs can't use it, because Volcano counts only pods that belong to a PodGroup. */
+class VolcanoQueue implements IWorkQueue {
+  constructor(
+    private readonly volcano: IInstalledOperator,
+    private readonly name: string,
+  ) {
+    checkQueueName('Volcano.queue', name);
+  }
+
+  public _queue(path: string, namespaceName: string, site: SitePlan): QueuePlan {
+    checkOperatorUsable(this.volcano, path, namespaceName, site);
+    return {
+      name: this.name,
+      controller: this.volcano.operatorName,
+      startsTogether: true,
+      kinds: [...[VOLCANO_JOB, TF_JOB, PYTORCH_JOB].map(({ queueKind }) => queueKind), SPARK_QUEUE_KIND],
+      schedulerName: VOLCANO_SCHEDULER,
+    };
+  }
+
+  public _attach(): void {}
+}
 
 /**
  * A Volcano in a Kubernetes cluster, whether this app installs it or not. It runs training jobs and manages queues for
