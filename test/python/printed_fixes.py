@@ -85,12 +85,15 @@ def is_code(fix):
 
 
 def merged(props, changes):
-    return {**props, **{name: merged(props[name], new) if isinstance(props.get(name), dict) and isinstance(new, dict) else new for name, new in changes.items()}}
+    return {
+        **props,
+        **{name: merged(props[name], new) if isinstance(props.get(name), dict) and isinstance(new, dict) else new for name, new in changes.items()},
+    }
 
 
 def pasted(props, fix):
     code = fix.replace("'why'", "'only a test'").replace("True or False", "False")
-    return lambda chart: merged(props, eval(f"dict({code})", {**NAMES, "chart": chart}))  # noqa: S307
+    return lambda chart: merged(props, eval(f"dict({code})", {**NAMES, "chart": chart}))
 
 
 def without(props, path):
@@ -129,7 +132,7 @@ class Fixes(unittest.TestCase):
             followed = 0
             for prop in props_of(construct):
                 for wrong in (-1, "two words"):
-                    fix, *_ = [*fixes_of(error_of(construct, lambda _, props={**valid, prop: wrong}: props, False)), ""]  # noqa: B006
+                    fix, *_ = [*fixes_of(error_of(construct, lambda _, props={**valid, prop: wrong}: props, False)), ""]
                     if not fix.startswith(f"{prop}=") or not is_code(fix) or str(wrong) in fix or any(map(fix.startswith, NOT_SUPPORTED)):
                         continue
                     followed += 1
@@ -166,13 +169,20 @@ class Output(unittest.TestCase):
         self.assertNotRegex(stderr, r"JavaScript|\.js\b")
 
     def test_a_rule_names_the_line_of_the_construct(self):
-        stderr = self.stderr_of("d.KafkaCluster(chart, 'events', version=d.KafkaVersion.V4_3_1, replicas=2, storage=d.DataStorage.persistent(cdk8s.Size.gibibytes(9)))")
-        self.assertRegex(stderr, r"\nRuntimeError: shop/events \(main\.py:4\): .*\n  fix: replicas=3\n  or:  guarantees=\{'survives': Failure\.NONE\}\n")
+        stderr = self.stderr_of(
+            "d.KafkaCluster(chart, 'events', version=d.KafkaVersion.V4_3_1, replicas=2, storage=d.DataStorage.persistent(cdk8s.Size.gibibytes(9)))"
+        )
+        self.assertRegex(
+            stderr, r"\nRuntimeError: shop/events \(main\.py:4\): .*\n  fix: replicas=3\n  or:  guarantees=\{'survives': Failure\.NONE\}\n"
+        )
         self.assert_only_frames_of_the_user(stderr)
 
     def test_a_wrong_value_and_a_wrong_type(self):
         for partitions, kind in (("0", "RuntimeError"), ("'12'", "TypeError")):
-            stderr = self.stderr_of("events = d.KafkaCluster.development(chart, 'events', version=d.KafkaVersion.V4_3_1)", f"events.add_topic('a', partitions={partitions})")
+            stderr = self.stderr_of(
+                "events = d.KafkaCluster.development(chart, 'events', version=d.KafkaVersion.V4_3_1)",
+                f"events.add_topic('a', partitions={partitions})",
+            )
             self.assertRegex(stderr, rf"\n{kind}: \S+ \(main\.py:5\): .*\n  fix: .*partitions=")
             self.assert_only_frames_of_the_user(stderr)
 
@@ -187,7 +197,10 @@ class Output(unittest.TestCase):
         self.assertRegex(stderr, r"warning: shop/cache \(main\.py:4\): accepted_risks: .*\n  fix: remove it")
 
     def test_an_error_of_the_user_keeps_its_frames(self):
-        self.assertIn("JavaScriptError", self.stderr_of("d.ValkeyCluster(chart, 'cache', version=d.ValkeyVersion.V9, replicas=3)", "chart.add_dependency(chart)"))
+        self.assertIn(
+            "JavaScriptError",
+            self.stderr_of("d.ValkeyCluster(chart, 'cache', version=d.ValkeyVersion.V9, replicas=3)", "chart.add_dependency(chart)"),
+        )
 
 
 if __name__ == "__main__":

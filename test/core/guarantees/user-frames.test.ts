@@ -82,7 +82,7 @@ test('a warning has the line, and the manifests have none', () => {
 
 test('any other error keeps its stack', () => {
   const stderr = stderrOf([
-    "new d.DataCluster(chart, 'a', { replicas: 1, storage: kafka.storage, engine: { describe: () => undefined } });",
+    "new d.DataCluster(chart, 'a', { replicas: 1, storage: kafka.storage, engine: { describe: () => null.x } });",
   ]);
-  expect(stderr).toMatch(/TypeError: .*\n {4}at .*lib.bundles/);
+  expect(stderr).toMatch(/TypeError: [^]*\n {4}at .*lib.bundles/);
 });
