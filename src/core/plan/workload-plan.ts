@@ -6,13 +6,13 @@ import { ContentPlan, PrincipalPlan } from './content';
 import { EndpointPlan } from './endpoint';
 import { FlowPlan } from './flow';
 import { PdbPlan, GroupPlan } from './group';
+import { AcceptedRisk, ConflictPlan, GuaranteeFacts } from './guarantees';
 import { MonitoringPlan } from './monitoring';
 import { OperationPlan } from './operation';
-import { AcceptedRisk, ConflictPlan, GuaranteeFacts } from './guarantees';
 import { QueuePlan } from './queue';
+import { RebalancePlan } from './rebalance';
 import { SitePlan } from './site';
 import { SitePairPlan } from './site-pair';
-import { RebalancePlan } from './rebalance';
 import { TaskPlan } from './task';
 
 /** The properties of an existing system that the rules check. */

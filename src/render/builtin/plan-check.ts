@@ -17,8 +17,8 @@ const MAX_TRIALS_BYTES = 128 * 1024 - 'RUN_TRIALS=\0'.length;
 const FIXED_VALUE_NAME = /^[-._a-zA-Z0-9]{0,56}[a-zA-Z0-9]$/;
 
 /**
- * Refuses a plan that built-in objects can't express. Collisions of the user's additions with generated names, variables
- * and mounts show only while the objects are built, and are refused there.
+ * Refuses a plan that built-in objects can't express. Collisions of the user's additions with generated names,
+ * variables and mounts show only while the objects are built, and are refused there.
  */
 export function checkBuiltinPlan(path: string, plan: WorkloadPlan): void {
   checkPlanNames(path, plan);

@@ -3,8 +3,8 @@ import { FlinkStateStore } from './state';
 import { refuse } from '../../core/guarantees/message';
 import { withoutUndefined } from '../../core/plan/absent';
 import { SavepointRequest } from '../../workloads/stream/savepoint';
-import { StreamRequest } from '../../workloads/stream/stream-request';
 import { StreamProcessorProps } from '../../workloads/stream/stream-processor-props';
+import { StreamRequest } from '../../workloads/stream/stream-request';
 
 /*
  * The parts of the plan for a processor with `release`. A release is a run whose name is derived from its number.

@@ -14,8 +14,8 @@ import {
   storeMount,
 } from '../../core/store/store-mounts';
 import { ObjectStore } from '../../workloads/store/object-store';
-import { StreamRequest } from '../../workloads/stream/stream-request';
 import { StreamProcessorProps } from '../../workloads/stream/stream-processor-props';
+import { StreamRequest } from '../../workloads/stream/stream-request';
 
 /** The access of leaders and workers to all stores: that of the state, and those in `reads` and `writes`. */
 export interface StoreAccess {

@@ -5,8 +5,8 @@ import { resolveTransactionSeconds } from './timeouts';
 import { FlowOptions } from '../../core/flow/flow-client';
 import { refuse } from '../../core/guarantees/message';
 import { WorkloadPlan } from '../../core/plan';
-import { StreamRequest } from '../../workloads/stream/stream-request';
 import { StreamProcessorProps, IStreamApplication } from '../../workloads/stream/stream-processor-props';
+import { StreamRequest } from '../../workloads/stream/stream-request';
 
 const STATE_IS_IN_KAFKA = 'Kafka Streams keeps its state in topics, and a copy on the volumes of its pods';
 const NO_SAVEPOINTS =

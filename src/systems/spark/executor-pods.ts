@@ -19,8 +19,9 @@ export function localVolume(
   { localDisk, executorResources }: SparkOptions,
 ): { volume: VolumePlan; ephemeralStorageBytes?: number } {
   const ephemeralStorageBytes = resolveDiskBytes(path, executorResources, 'executorResources');
-  if (localDisk === undefined)
+  if (localDisk === undefined) {
     return { volume: { ...LOCAL_DIR, persistent: false, bytes: ephemeralStorageBytes }, ephemeralStorageBytes };
+  }
   if (ephemeralStorageBytes !== undefined) {
     refuse({
       path,

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync, realpathSync, statSync, existsSync } from 'fs';
-import type { Ignore } from 'ignore';
 import { join, posix, resolve, dirname, isAbsolute, relative, sep } from 'path';
+import type { Ignore } from 'ignore';
 import { refuse } from '../../core/guarantees/message';
 import { globMatcher } from '../../core/props/glob';
 import { stringLiteralCode } from '../../core/props/hint-code';

@@ -1,7 +1,7 @@
 import { Duration } from 'cdk8s';
 import { Savepoint } from './savepoint';
-import { StreamRequest } from './stream-request';
 import { StreamGuarantees } from './stream-guarantees';
+import { StreamRequest } from './stream-request';
 import { ISink, ISource } from '../../core/flow';
 import { FlowOptions } from '../../core/flow/flow-client';
 import { Risk } from '../../core/guarantees/risk';

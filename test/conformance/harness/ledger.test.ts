@@ -1,5 +1,5 @@
-import { Ledger } from '../../../conformance/harness/ledger';
 import { Broken } from '../../../conformance/harness/guarantees/broken';
+import { Ledger } from '../../../conformance/harness/ledger';
 
 function ledger(...lines: string[]): Ledger {
   const made = new Ledger();

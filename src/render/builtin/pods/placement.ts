@@ -96,8 +96,9 @@ function podAffinity(
   labels: Record<string, string>,
 ): k8s.PodAffinity | undefined {
   const terms: k8s.PodAffinityTerm[] = [];
-  if (affinityTopologyKey !== undefined)
+  if (affinityTopologyKey !== undefined) {
     terms.push({ labelSelector: { matchLabels: labels }, topologyKey: affinityTopologyKey });
+  }
   if (plan.onOneNode?.includes(name)) {
     terms.push({
       labelSelector: componentsSelector(plan, plan.onOneNode),

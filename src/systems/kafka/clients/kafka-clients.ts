@@ -4,13 +4,10 @@ import { ClientConnection, clientProperties } from './client-properties';
 import { checkDerivedGroups, GroupHost } from './derived-groups';
 import { KafkaFlowClient } from './kafka-flow-client';
 import { BrokerUse, checkGroupsStayInNamespace, checkTopicsAgree, Consumer } from './shared-brokers';
-import { refuseUnlessAccepted } from '../../../core/guarantees/named-violations';
-import { Rule } from '../../../core/guarantees/rule';
-import { KafkaGrantOptions, KafkaTopic, KafkaTopicOptions, TopicContext, warnOfRemovalPolicy } from '../kafka-topic';
-import { KafkaUser, KafkaAcl } from '../kafka-user';
-import { kafkaVariables } from '../kafka-variables';
 import { FlowClient } from '../../../core/flow/flow-client';
 import { refuse } from '../../../core/guarantees/message';
+import { refuseUnlessAccepted } from '../../../core/guarantees/named-violations';
+import { Rule } from '../../../core/guarantees/rule';
 import { addValidation } from '../../../core/guarantees/validation';
 import { memoize } from '../../../core/manifests/lookups';
 import { DestinationPlan, GuaranteeFacts } from '../../../core/plan';
@@ -21,6 +18,9 @@ import { Connection } from '../../../workloads/cluster/clients/grant-values';
 import { ClusterName, crossNamespaceName } from '../../../workloads/cluster/clients/secret-copies';
 import { declaredContents } from '../../../workloads/cluster/declared-contents';
 import { isSameServer } from '../../../workloads/cluster/existing/same-server';
+import { KafkaGrantOptions, KafkaTopic, KafkaTopicOptions, TopicContext, warnOfRemovalPolicy } from '../kafka-topic';
+import { KafkaUser, KafkaAcl } from '../kafka-user';
+import { kafkaVariables } from '../kafka-variables';
 
 /**
  * The facts about a cluster that its clients need. For an existing cluster they come from the props, and are not

@@ -143,8 +143,9 @@ export class GrantValues<User extends ClientUser> {
       containers.filter(({ longRunning }) => (isJob || !longRunning) === ends),
     );
     if (ending.length > 0) this.addValues(call, recipient, grantee, ending, user, grant, true);
-    if (lasting.length > 0 || ending.length === 0)
+    if (lasting.length > 0 || ending.length === 0) {
       this.addValues(call, recipient, grantee, lasting, user, grant, isJob);
+    }
   }
 
   /** @param ends whether the containers run to completion */
