@@ -67,7 +67,7 @@ export function findConstructOf(object: KubeObject): ConstructSupport | undefine
   return CONSTRUCTS.get(labelOf(object, NAME_LABEL) ?? '');
 }
 
-/** Whether a Job or a pod is a component that lasts as long as its construct, as the Job of Flink's JobManagers does. */
+/** Whether a Job or a pod is a component that lasts as long as its construct, such as Flink's JobManagers. */
 export function isLastingJob(object: KubeObject): boolean {
   return findConstructOf(object)?.components?.[labelOf(object, COMPONENT_LABEL) ?? ''] === 'Job';
 }

@@ -108,7 +108,9 @@ describe('bin/cdk8s-data as a process', () => {
   test.each(COMMAND_NAMES)('%s loads neither cdk8s nor a renderer', (name) => {
     const isForSynthesis =
       /(^|\/)(cdk8s|cdk8s-plus-\d+|constructs)\/|^systems\/.*\/render(\/|er\.ts|\.ts)|^render\/builtin\/manifest\.ts/;
-    expect(loadedBy(name, '--unknown').filter((file) => isForSynthesis.test(file))).toEqual([]);
+    const files = loadedBy(name, '--unknown');
+    expect(files).toContain(`cli/${name}/cli.ts`);
+    expect(files.filter((file) => isForSynthesis.test(file))).toEqual([]);
   });
 
   test.each(['survives', 'check'])('%s loads the slower parser of YAML only for a document that needs it', (name) => {

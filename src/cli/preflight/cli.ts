@@ -134,8 +134,8 @@ interface PreflightResult extends PreflightFinding {
 
 /** Runs all checks. Findings that differ only in their objects are joined. */
 function runPreflightChecks(requirements: ManifestRequirements, facts: PreflightFacts): PreflightResult[] {
-  return Object.entries(CHECKS).flatMap(([check, run]) =>
-    [...groupByKeys(run(requirements, facts), ({ outcome, text }) => [`${outcome} ${text}`]).values()].map(
+  return Object.entries(CHECKS).flatMap(([check, runCheck]) =>
+    [...groupByKeys(runCheck(requirements, facts), ({ outcome, text }) => [`${outcome} ${text}`]).values()].map(
       (duplicates) => ({
         check,
         ...duplicates[0],

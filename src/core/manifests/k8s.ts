@@ -2,8 +2,8 @@
  * The types of Kubernetes' API. Users don't install their package, so import this file with `import type`, and keep it
  * out of the declarations that lib/index.d.ts reaches.
  *
- * Give each object its type with a return type or `satisfies`. The compiler overlooks a misspelled field in a spread, or
- * in a callback or constant without a declared type; test/core/manifests/k8s.test.ts finds those.
+ * Give each object its type with a return type or `satisfies`. The compiler overlooks a misspelled field in a spread,
+ * or in a callback or constant without a declared type; test/core/manifests/k8s.test.ts finds those.
  */
 import type * as apps from 'kubernetes-models/apps/v1';
 import type * as batch from 'kubernetes-models/batch/v1';

@@ -57,7 +57,7 @@ export const POSTGRESQL_FEATURES: SystemFeatures = {
     { name: 'enablePDB', ...cloudNativePg('1.23') },
     { name: 'primaryUpdateMethod', ...cloudNativePg('1.15') },
   ],
-  // Patroni had its synchronous modes before it supported Kubernetes, and CloudNativePG its affinity before its API group
+  // Patroni had its synchronous modes before it supported Kubernetes, and CloudNativePG its affinity before its API
   inAllVersions: `
       fsync synchronous_commit synchronous_standby_names pg_stat_replication pg_dumpall
       synchronous_mode synchronous_mode_strict patronictl --set bootstrap.dcs

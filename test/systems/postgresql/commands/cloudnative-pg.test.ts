@@ -292,10 +292,10 @@ test.each([
 ])(
   'a pooler in %s mode that goes from 2 pods of 40 connections to %i of %s is stopped by %s',
   (poolMode, instances, limit, rule) => {
-    const sized = (pods: number, connections: string) => [
+    const poolerOf = (pods: number, connections: string) => [
       pooler({ instances: pods, pgbouncer: { poolMode, parameters: { max_db_connections: connections } } }),
     ];
-    const rules = compareManifests(sized(2, '40'), sized(instances, limit)).map((finding) => finding.rule);
+    const rules = compareManifests(poolerOf(2, '40'), poolerOf(instances, limit)).map((finding) => finding.rule);
     expect(rules.find((one) => one !== 'change/contents')).toBe(rule);
   },
 );
