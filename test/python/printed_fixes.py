@@ -49,7 +49,7 @@ RULE_MISTAKES = [
     (d.PostgresCluster, {"guarantees": {"survives": d.Failure.NONE, "recovery_point": Duration.days(2)}}),
     (d.PostgresCluster, {"accepts_plaintext": True}),
     (d.CassandraCluster, {"replication_factor": 1}),
-    (d.CassandraCluster, {"backup": {"store": STORE}, "guarantees": {"recovery_time": Duration.hours(1)}}),
+    (d.PostgresCluster, {"backup": {"store": STORE}, "guarantees": {"survives": d.Failure.NONE, "recovery_time": Duration.hours(1)}}),
     (d.ValkeyCluster, {"accepts_password_only": True}),
     (d.StreamProcessor, {"guarantees": {"recovery_point": Duration.seconds(10)}, "checkpoint_every": Duration.minutes(5)}),
     (d.TrainingJob, {"checkpoints": None, "spot": True}),
