@@ -24,6 +24,12 @@ export interface CheckStep extends UpgradeStep {
 const ETCD_ENGINE = readFileSync(join(__dirname, '../../examples/own-engine/etcd.ts'), 'utf8').split('$').join('$$');
 
 export const SYNTHESIS_STEPS: readonly SynthesisStep[] = [
+  {
+    entry: '`plan`',
+    edits: [
+      ['db.plan.components[0].volumes?.some(({ durable }) => durable)', 'WorkloadFacts.of(db).hasPersistentStorage'],
+    ],
+  },
   { entry: '`IDataEngine`', edits: [[/^[^]*class Etcd implements IDataEngine[^]*$/g, ETCD_ENGINE]] },
   { entry: '`inheritsConverters`', edits: [['inheritsConverters: true, ', '']] },
   { entry: '`exclusivePool`', edits: [[', exclusivePool: true', '']] },
