@@ -5,12 +5,13 @@ import { join } from 'path';
 
 const ROOT = join(__dirname, '..', '..');
 
-/** Runs build/shapes.mjs on a package with these exports, whose assembly has only the class `Cluster`. */
+/** Runs build/shapes.mjs on a package with these exports, whose assembly has no other class than `Cluster`. */
 function buildShapes(names: string[]) {
   const folder = mkdtempSync(join(tmpdir(), 'cdk8s-data-'));
   try {
     for (const root of ['src', 'lib']) mkdirSync(join(folder, root, 'core/prop-check'), { recursive: true });
-    writeFileSync(join(folder, '.jsii'), JSON.stringify({ types: { 'cdk8s-data.Cluster': { kind: 'class' } } }));
+    const types = { 'cdk8s-data.Cluster': { kind: 'class' }, 'cdk8s-data.EngineSpec': { kind: 'interface', datatype: true } };
+    writeFileSync(join(folder, '.jsii'), JSON.stringify({ types }));
     writeFileSync(join(folder, 'lib/cluster.js'), names.map((name) => `exports.${name} = {};`).join('\n'));
     const getters = names.map((name) => `get ${name}() { return cluster.${name}; }`);
     writeFileSync(

@@ -11,8 +11,9 @@ test.each(Object.keys(pages))('docs/reference/api/%s is up to date: npm run gene
 });
 
 test('each system has a page, and no page is left over', () => {
-  const systems = readdirSync(join(__dirname, '../../src/systems'), { withFileTypes: true }).filter((entry) =>
-    entry.isDirectory(),
+  const systems = readdirSync(join(__dirname, '../../src/systems'), { withFileTypes: true }).filter(
+    // Only the commands know the other systems.
+    (entry) => entry.isDirectory() && entry.name !== 'others',
   );
   expect(PAGES.flatMap(({ folders }) => folders)).toEqual(
     expect.arrayContaining(systems.map(({ name }) => `systems/${name}`)),
@@ -23,7 +24,7 @@ test('each system has a page, and no page is left over', () => {
 test('a page has inherited props with their defaults and inherited methods, but no plans', () => {
   const page = pages['postgresql.md'];
   expect(page).toContain('| `replicas` | number | **required** |');
-  expect(page).toContain('| `pods` | [PodOptions](common.md#podplan) |');
+  expect(page).toContain('| `pods` | [PodOptions](common.md#podoptions) |');
   expect(page).toContain('| `mode` | [PostgresPoolMode](#postgrespoolmode) | `PostgresPoolMode.SESSION` |');
   expect(page).toContain('| `object`(kind: string, name: string) | ApiObject |');
   expect(Object.values(pages).join()).not.toMatch(/WorkloadPlan|PlanRequest/);

@@ -6,6 +6,9 @@ import { snippetsOf } from './snippets';
 
 const DOCS = join(__dirname, '../../docs');
 
+/** Omits the comments that record the program, which name the ID. */
+const objectsOf = (program: string) => manifestsOf(program).replace(/^# cdk8s-data .*\n/gm, '');
+
 /** Returns the prop that the page's table has for a construct. */
 function namePropOf(construct: string): string {
   const page = readFileSync(join(DOCS, 'tasks/rename.md'), 'utf8');
@@ -31,8 +34,8 @@ test.each([
   const program = statements!.replace("fromDirectory('trainer')", "fromTexts({ 'train.py': '' })");
   const [declaration, formerId] = new RegExp(`new ${construct}\\(chart, '(.+?)', \\{`).exec(program)!;
   const renamed = (props: string) => program.replace(declaration, `new ${construct}(chart, 'renamed', { ${props}`);
-  const deployed = manifestsOf(program);
+  const deployed = objectsOf(program);
 
-  expect(manifestsOf(renamed(''))).not.toBe(deployed);
-  expect(manifestsOf(renamed(`${namePropOf(construct)}: '${formerId}',`))).toBe(deployed);
+  expect(objectsOf(renamed(''))).not.toBe(deployed);
+  expect(objectsOf(renamed(`${namePropOf(construct)}: '${formerId}',`))).toBe(deployed);
 });

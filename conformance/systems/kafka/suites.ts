@@ -81,6 +81,7 @@ export const KAFKA_SUITES: readonly Suite[] = [
     worlds: [],
     declared: () => history(SEED).flatMap(declare),
     commands: ['access'],
+    absentSystems: ['cassandra', 'postgres', 'valkey'],
     kafka: true,
     nodes: true,
     long: true,

@@ -1,9 +1,12 @@
 import { ProbePlan } from './probe';
 import { ResourcePlan } from './resources';
-import type * as k8s from '../manifests/k8s';
 
 /** An environment variable as in Kubernetes. In its value, `$(NAME)` stands for another one. */
-export type VariablePlan = k8s.EnvVar;
+export interface VariablePlan {
+  readonly name: string;
+  readonly value?: string;
+  readonly valueFrom?: object;
+}
 
 /** A container of a user's engine. In its command and arguments, `$(NAME)` stands for one of its variables. */
 export interface ContainerPlan {

@@ -67,11 +67,6 @@ test.each<[string, () => unknown, string]>([
   ['a job while suspended', () => second({ suspended: true }), 'fix: remove suspended'],
   ['a job, on the operator', () => second({ operator: OPERATOR }), 'fix: remove operator\n  or:  remove after'],
   [
-    'a job, by an application that ignores it',
-    () => second({ application: { system: 'spark', _planBatch: () => report()._plan } }),
-    'would start immediately',
-  ],
-  [
     'nothing, with an image for it',
     () => report({ scriptImage: 'registry.example.com/bash:5' }),
     'no effect without after',

@@ -49,7 +49,7 @@ test('reads gives the rights to read, and writes those to write', () => {
     reads: [db.addDatabase('orders'), users.addKeyspace('profiles')],
     writes: [db.addDatabase('reports'), users.addKeyspace('scores')],
   });
-  const groups = ({ plan }: any) => plan.principals.find(({ name }: any) => name === 'nightly').memberOf;
+  const groups = ({ _plan }: any) => _plan.principals.find(({ name }: any) => name === 'nightly').memberOf;
   expect(groups(db)).toEqual(expect.arrayContaining(['orders_reader', 'reports_owner']));
   expect(groups(db)).not.toContain('orders_owner');
   expect(groups(users)).toEqual(['profiles_reader', 'scores_writer']);
