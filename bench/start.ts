@@ -48,8 +48,9 @@ function project(folder: string, checkout: string, venv: string | undefined): st
     symlinkSync(join(checkout, 'node_modules', name), join(modules, name));
   }
   mkdirSync(join(modules, '.bin'));
-  for (const name of ['tsx', 'cdk8s'])
-    {symlinkSync(join(checkout, 'node_modules/.bin', name), join(modules, '.bin', name));}
+  for (const name of ['tsx', 'cdk8s']) {
+    symlinkSync(join(checkout, 'node_modules/.bin', name), join(modules, '.bin', name));
+  }
   symlinkSync(join(folder, COMMAND), join(modules, '.bin/cdk8s-data'));
   if (venv) symlinkSync(resolve(venv), join(folder, 'venv'));
   writeFileSync(join(folder, 'package.json'), '{ "private": true }');

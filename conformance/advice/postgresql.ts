@@ -4,8 +4,8 @@ import { follow, IGNORE_PLACEMENT, printedAdvice, statefulSet } from './printed'
 import { Machine, output, waitFor } from './processes';
 import { UNPRIVILEGED } from '../grant-histories/postgresql';
 import { LOOPBACK } from '../grant-histories/stage';
-import { freePort, installDatabases } from '../harness/local-servers';
 import { expected } from '../harness/guarantees/broken';
+import { freePort, installDatabases } from '../harness/local-servers';
 import { Figures } from '../harness/record';
 
 type Settings = Readonly<Record<string, string>>;

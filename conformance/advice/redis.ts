@@ -4,8 +4,8 @@ import { follow, IGNORE_PLACEMENT, printedAdvice, statefulSet } from './printed'
 import { Machine, output, waitFor } from './processes';
 import { EventName } from '../../src/cli/model/report';
 import { LOOPBACK } from '../grant-histories/stage';
-import { freePort } from '../harness/local-servers';
 import { expected } from '../harness/guarantees/broken';
+import { freePort } from '../harness/local-servers';
 import { Figures } from '../harness/record';
 
 export interface RedisSetup {

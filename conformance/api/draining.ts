@@ -1,7 +1,7 @@
 // Removes draining brokers under the guard `scaleIn`. No pod runs, so the experiment completes the Job itself.
 import { LocalCluster } from '../harness/cluster/cluster';
-import { Api, KubeObject } from '../harness/kubernetes/api';
 import { expected } from '../harness/guarantees/broken';
+import { Api, KubeObject } from '../harness/kubernetes/api';
 import { CLUSTER, declare, KafkaDeclaration } from '../systems/kafka/declaration';
 
 const PATIENCE_SECONDS = 60;

@@ -4,9 +4,9 @@ import { join } from 'path';
 import { CLUSTER, Declaration, declare } from './declaration';
 import { backdate, backupsIn, damage, drillFails, drillIsIsolated, drillPasses, FAILED, MISSED } from './drills';
 import { BackupWorld } from './world';
+import { expected } from '../harness/guarantees/broken';
 import { condition, isReady } from '../harness/kubernetes/status';
 import { loseClaim, loseObjects } from '../harness/lost-cluster';
-import { expected } from '../harness/guarantees/broken';
 import { Figures, recorder, seconds } from '../harness/record';
 
 const KEYS = 20000;

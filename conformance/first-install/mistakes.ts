@@ -2,11 +2,11 @@
 import { declare, POSTGRES, VALKEY } from './declaration';
 import { LocalCluster } from '../harness/cluster/cluster';
 import { documentedCommands, runCommands } from '../harness/documented';
+import { expected } from '../harness/guarantees/broken';
 import { KubeObject } from '../harness/kubernetes/api';
 import { namespaceOf, removeAtOnce } from '../harness/kubernetes/namespace';
 import { isReady } from '../harness/kubernetes/status';
 import { poll } from '../harness/poll';
-import { expected } from '../harness/guarantees/broken';
 import { Figures, seconds } from '../harness/record';
 
 const PATIENCE_SECONDS = 240;

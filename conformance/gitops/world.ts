@@ -2,10 +2,10 @@
 // once with retries.
 import { NAMESPACES, SHOP } from './app';
 import { Expected, Order, Told } from './told';
+import { Broken } from '../harness/guarantees/broken';
 import { Api, KubeObject } from '../harness/kubernetes/api';
 import { namespaceOf } from '../harness/kubernetes/namespace';
 import { condition } from '../harness/kubernetes/status';
-import { Broken } from '../harness/guarantees/broken';
 
 /** A time limit that no step needs. */
 export const PATIENCE_SECONDS = 90;

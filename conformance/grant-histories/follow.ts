@@ -3,9 +3,9 @@
 import { generatedSecret, ownSecret } from './declaration';
 import { FAULTS, Level, RESOURCES, Step, User } from './history';
 import { Outcome, Stage } from './stage';
+import { expected } from '../harness/guarantees/broken';
 import { KubeObject } from '../harness/kubernetes/api';
 import { ListedRight, listedRights } from '../harness/listed-rights';
-import { expected } from '../harness/guarantees/broken';
 import { Figures } from '../harness/record';
 
 export interface Login {

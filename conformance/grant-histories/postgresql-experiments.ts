@@ -4,8 +4,8 @@ import { writeSecrets } from './follow';
 import { Level, RESOURCES, Step, User } from './history';
 import { Postgres } from './postgresql';
 import { Outcome } from './stage';
-import { poll } from '../harness/poll';
 import { expected } from '../harness/guarantees/broken';
+import { poll } from '../harness/poll';
 import { Figures } from '../harness/record';
 import { CloudNativePg } from 'cdk8s-data';
 

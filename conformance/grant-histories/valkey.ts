@@ -5,9 +5,9 @@ import { declareValkey, generatedSecret } from './declaration';
 import { Access, Login, Subject } from './follow';
 import { RESOURCES, Step } from './history';
 import { LOOPBACK, Outcome, run, Stage } from './stage';
+import { expected } from '../harness/guarantees/broken';
 import { KubeObject } from '../harness/kubernetes/api';
 import { condaPrefix, freePort } from '../harness/local-servers';
-import { expected } from '../harness/guarantees/broken';
 import { Figures } from '../harness/record';
 import { Connection, Refused } from '../systems/valkey/connection';
 

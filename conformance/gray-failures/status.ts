@@ -2,8 +2,8 @@
 import { setTimeout as sleep } from 'timers/promises';
 import { Writes } from './target';
 import { Access, status } from '../harness/commands';
-import { poll } from '../harness/poll';
 import { Broken } from '../harness/guarantees/broken';
+import { poll } from '../harness/poll';
 
 /** Less than a minute, so that the faults that come alone and last a minute are checked before they end. */
 const BLOCKED_SECONDS = 50;

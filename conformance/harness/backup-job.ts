@@ -1,7 +1,7 @@
 // Takes a backup on demand, for the systems whose backups are a CronJob.
+import { expected } from './guarantees/broken';
 import { Api } from './kubernetes/api';
 import { condition } from './kubernetes/status';
-import { expected } from './guarantees/broken';
 
 /** Starts a Job from the CronJob of a cluster, and waits until it is complete. */
 export async function runBackupJob(

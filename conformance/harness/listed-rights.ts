@@ -2,8 +2,8 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'fs';
 import { tmpdir } from 'os';
 import { join } from 'path';
-import { KubeObject } from './kubernetes/api';
 import { expected } from './guarantees/broken';
+import { KubeObject } from './kubernetes/api';
 import { run } from '../../src/cli/access/cli';
 
 /** An entry of `rights` in the command's JSON. */

@@ -4,8 +4,8 @@ import { join } from 'path';
 import { setTimeout as sleep } from 'timers/promises';
 import { nodeCgroup } from '../harness/cluster/cgroups';
 import { LocalCluster } from '../harness/cluster/cluster';
-import { KubeObject } from '../harness/kubernetes/api';
 import { expected } from '../harness/guarantees/broken';
+import { KubeObject } from '../harness/kubernetes/api';
 import { Figures } from '../harness/record';
 
 const MIB = 1024 * 1024;

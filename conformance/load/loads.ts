@@ -1,7 +1,7 @@
 // The loads that run while the members are backed up and restarted.
 import { setTimeout as sleep } from 'timers/promises';
-import { poll } from '../harness/poll';
 import { Broken } from '../harness/guarantees/broken';
+import { poll } from '../harness/poll';
 
 /** The longest time that a load runs, if an experiment fails without stopping it. */
 const MAX_SECONDS = 2400;

@@ -1,8 +1,8 @@
 // The experiments with Django, Celery, BullMQ and Miniflux. Each returns its measurements, or throws an error.
 import { Customer } from './customer';
 import { SPECIAL_PASSWORD, World } from './world';
-import { containerId } from '../harness/kubernetes/status';
 import { expected } from '../harness/guarantees/broken';
+import { containerId } from '../harness/kubernetes/status';
 import { Figures, seconds } from '../harness/record';
 
 const CLIENTS = ['web', 'worker', 'mailer', 'news'];

@@ -1,9 +1,9 @@
 // A namespace with data systems and their clients, with the means to observe and restart them.
+import { Broken } from '../harness/guarantees/broken';
 import { Api, KubeObject } from '../harness/kubernetes/api';
 import { removeAtOnce } from '../harness/kubernetes/namespace';
 import { condition, isReady } from '../harness/kubernetes/status';
 import { poll } from '../harness/poll';
-import { Broken } from '../harness/guarantees/broken';
 
 /** A time limit that also holds on a busy machine. */
 export const PATIENCE_SECONDS = 300;

@@ -4,8 +4,8 @@ import { StatusWorld } from './world';
 import { ZONES } from '../harness/cluster/zones';
 import { preflight, status } from '../harness/commands';
 import { documentedCommands, runCommands } from '../harness/documented';
-import { installDatabases } from '../harness/local-servers';
 import { expected } from '../harness/guarantees/broken';
+import { installDatabases } from '../harness/local-servers';
 import { Figures, seconds } from '../harness/record';
 
 export const LAPTOP_COMMANDS = ['Connect to PostgreSQL', 'Connect to Valkey'].map((heading) =>

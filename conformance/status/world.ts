@@ -4,10 +4,10 @@ import { tmpdir } from 'os';
 import { join } from 'path';
 import { LocalCluster } from '../harness/cluster/cluster';
 import { Access, preflight, status } from '../harness/commands';
+import { expected } from '../harness/guarantees/broken';
 import { KubeObject } from '../harness/kubernetes/api';
 import { namespaceOf, removeAtOnce } from '../harness/kubernetes/namespace';
 import { poll } from '../harness/poll';
-import { expected } from '../harness/guarantees/broken';
 import { seconds } from '../harness/record';
 
 export const PATIENCE_SECONDS = 300;

@@ -5,10 +5,10 @@ import { StrictWorld } from './world';
 import { DEFAULT_DOMAIN } from '../harness/cluster/control-plane';
 import { API_SERVICE, HOST } from '../harness/cluster/network';
 import { PodNetwork } from '../harness/cluster/pod-network';
-import { KubeObject } from '../harness/kubernetes/api';
-import { isReady } from '../harness/kubernetes/status';
 import { expected } from '../harness/guarantees/broken';
 import { Access, onlyGrantedPodsConnect } from '../harness/guarantees/stranger';
+import { KubeObject } from '../harness/kubernetes/api';
+import { isReady } from '../harness/kubernetes/status';
 import { Figures } from '../harness/record';
 import { PAUSE_IMAGE } from '../images/pause';
 

@@ -6,11 +6,11 @@ import { CERTIFICATE_RIGHTS, RESTRICTIONS, TEAM } from './restrictions';
 import { LocalCluster } from '../harness/cluster/cluster';
 import { DEFAULT_DOMAIN } from '../harness/cluster/control-plane';
 import { useDomain } from '../harness/cluster/domain';
+import { Broken } from '../harness/guarantees/broken';
 import { Api, KubeObject } from '../harness/kubernetes/api';
 import { namespaceOf, removeAtOnce } from '../harness/kubernetes/namespace';
 import { condition } from '../harness/kubernetes/status';
 import { installObjectStore } from '../harness/object-store';
-import { Broken } from '../harness/guarantees/broken';
 import { PATIENCE_SECONDS, World } from '../shop/world';
 
 /** The Secrets of the store that its clients need. */

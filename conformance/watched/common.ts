@@ -5,10 +5,10 @@ import { join } from 'path';
 import { collectorOf, RECOVERY_POINT_SECONDS } from './declaration';
 import { PATIENCE_SECONDS, WatchedWorld } from './world';
 import { PodNetwork } from '../harness/cluster/pod-network';
-import { KubeObject } from '../harness/kubernetes/api';
-import { namespaceOf } from '../harness/kubernetes/namespace';
 import { expected } from '../harness/guarantees/broken';
 import { Stranger } from '../harness/guarantees/stranger';
+import { KubeObject } from '../harness/kubernetes/api';
+import { namespaceOf } from '../harness/kubernetes/namespace';
 import { Figures, seconds } from '../harness/record';
 import { alertsIn, rulesIn } from '../harness/watching/promtool';
 

@@ -3,8 +3,8 @@ import { turnOn } from './common';
 import { MAX_CONNECTIONS, USER } from './declaration';
 import { WatchedWorld } from './world';
 import { Disk } from '../harness/cluster/disks';
-import { containerId } from '../harness/kubernetes/status';
 import { expected } from '../harness/guarantees/broken';
+import { containerId } from '../harness/kubernetes/status';
 import { Figures } from '../harness/record';
 
 const EXPORTER = { role: 'cdk8s_data_metrics', secret: 'db-metrics-login' };

@@ -3,9 +3,9 @@ import { turnOn } from './common';
 import { MAX_CLIENTS, USER } from './declaration';
 import { WatchedWorld } from './world';
 import { FAULTS } from '../gray-failures/faults';
+import { expected } from '../harness/guarantees/broken';
 import { KubeObject } from '../harness/kubernetes/api';
 import { isReady } from '../harness/kubernetes/status';
-import { expected } from '../harness/guarantees/broken';
 import { Figures } from '../harness/record';
 import { Connection, Login, Reply } from '../systems/valkey/connection';
 

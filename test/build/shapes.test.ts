@@ -10,7 +10,10 @@ function buildShapes(names: string[]) {
   const folder = mkdtempSync(join(tmpdir(), 'cdk8s-data-'));
   try {
     for (const root of ['src', 'lib']) mkdirSync(join(folder, root, 'core/prop-check'), { recursive: true });
-    const types = { 'cdk8s-data.Cluster': { kind: 'class' }, 'cdk8s-data.EngineSpec': { kind: 'interface', datatype: true } };
+    const types = {
+      'cdk8s-data.Cluster': { kind: 'class' },
+      'cdk8s-data.EngineSpec': { kind: 'interface', datatype: true },
+    };
     writeFileSync(join(folder, '.jsii'), JSON.stringify({ types }));
     writeFileSync(join(folder, 'lib/cluster.js'), names.map((name) => `exports.${name} = {};`).join('\n'));
     const getters = names.map((name) => `get ${name}() { return cluster.${name}; }`);

@@ -1,9 +1,9 @@
 // The experiments with an existing Kafka. Each returns its measurements, or throws an error.
 import { Commit, CONNECTED, declareFinance, declareShop, FINANCE, SHOP } from './declaration';
 import { FOREIGN_APPLICATION, FOREIGN_SETUP, HOST, INTERNAL, passwordOf, PROVIDER, SERVER } from './server';
+import { expected } from '../../harness/guarantees/broken';
 import { Api, KubeObject } from '../../harness/kubernetes/api';
 import { condition } from '../../harness/kubernetes/status';
-import { expected } from '../../harness/guarantees/broken';
 import { Figures, seconds } from '../../harness/record';
 import { World } from '../../shop/world';
 

@@ -1,8 +1,8 @@
 // The experiments with grants on an existing PostgreSQL. Each returns its measurements, or throws an error.
 import { BLOG, declareBlog, declareShop, SHOP } from './declaration';
 import { Provider } from './provider';
-import { KubeObject } from '../../harness/kubernetes/api';
 import { expected } from '../../harness/guarantees/broken';
+import { KubeObject } from '../../harness/kubernetes/api';
 import { Figures, seconds } from '../../harness/record';
 import { World } from '../../shop/world';
 import { PSQL } from '../../systems/postgresql/witness';

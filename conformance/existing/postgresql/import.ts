@@ -3,10 +3,10 @@
 import { Secret } from 'cdk8s-plus-27';
 import { hostIn, PORT, PROVIDED, Provider } from './provider';
 import { LocalCluster } from '../../harness/cluster/cluster';
+import { expected } from '../../harness/guarantees/broken';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { namespaceOf } from '../../harness/kubernetes/namespace';
 import { condition } from '../../harness/kubernetes/status';
-import { expected } from '../../harness/guarantees/broken';
 import { Figures } from '../../harness/record';
 import { World } from '../../shop/world';
 import { DATABASE, PostgresDeclaration } from '../../systems/postgresql/declaration';

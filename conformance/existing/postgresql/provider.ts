@@ -2,9 +2,9 @@
 // it before.
 import { readFileSync } from 'fs';
 import { join } from 'path';
+import { expected } from '../../harness/guarantees/broken';
 import { Api, KubeObject } from '../../harness/kubernetes/api';
 import { privateCertificate } from '../../harness/private-ca';
-import { expected } from '../../harness/guarantees/broken';
 import { Figures } from '../../harness/record';
 import { POSTGRESQL_BIN, POSTGRESQL_IMAGE } from '../../images/postgresql/recipe';
 import { World } from '../../shop/world';

@@ -1,8 +1,8 @@
 // The experiments with an existing Valkey. Each returns its measurements, or throws an error.
 import { declare, given, NAMESPACE, OTHER_NAMESPACE } from './declaration';
 import { CA_FILE, CLIENTS, FOREIGN_APPLICATION, NEXT_TOKEN, REPORTER, SERVER } from './server';
-import { Api, KubeObject } from '../../harness/kubernetes/api';
 import { expected } from '../../harness/guarantees/broken';
+import { Api, KubeObject } from '../../harness/kubernetes/api';
 import { Figures, seconds } from '../../harness/record';
 import { PROVIDER } from '../../images/public-roots/recipe';
 import { World } from '../../shop/world';

@@ -1,7 +1,7 @@
 // Pods from hand-written manifests, as Argo CD or Flux would deploy them. The program only selects them.
 import { CLIENTS } from './server';
-import { KubeObject } from '../../harness/kubernetes/api';
 import { expected } from '../../harness/guarantees/broken';
+import { KubeObject } from '../../harness/kubernetes/api';
 import { Figures } from '../../harness/record';
 import { WEB_IMAGE } from '../../images/shop/recipe';
 import { CLIENTS as POSTGRES_CLIENTS } from '../../shop/options/experiments';

@@ -1,10 +1,10 @@
 // PostgreSQL, with and without its operator: all connections, sorts, parallel hash joins and an index build.
 import { LocalCluster } from '../../harness/cluster/cluster';
+import { expected } from '../../harness/guarantees/broken';
 import { namespaceOf } from '../../harness/kubernetes/namespace';
 import { rolledOut, rolloutRestart } from '../../harness/kubernetes/rollout';
 import { MemberSize } from '../../harness/member-size';
 import { installObjectStore } from '../../harness/object-store';
-import { expected } from '../../harness/guarantees/broken';
 import { Figures } from '../../harness/record';
 import { POSTGRESQL_IMAGE } from '../../images/postgresql/recipe';
 import { Client } from '../../systems/postgresql/client';

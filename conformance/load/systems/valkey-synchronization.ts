@@ -3,8 +3,8 @@
 import { randomBytes } from 'crypto';
 import { setTimeout as sleep } from 'timers/promises';
 import { fillWithLargeValues, infoField, LARGE_BYTES, largeKey, MIB } from './valkey';
-import { poll } from '../../harness/poll';
 import { expected } from '../../harness/guarantees/broken';
+import { poll } from '../../harness/poll';
 import { Figures, secondsSince } from '../../harness/record';
 import { Connection } from '../../systems/valkey/connection';
 import { CLIENT, ValkeyDeclaration } from '../../systems/valkey/declaration';

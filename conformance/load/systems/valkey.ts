@@ -1,12 +1,12 @@
 // Valkey: small and large values up to `maxmemory`, all connections, and subscribers that don't read.
 import { runBackupJob } from '../../harness/backup-job';
 import { LocalCluster } from '../../harness/cluster/cluster';
+import { expected } from '../../harness/guarantees/broken';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { namespaceOf } from '../../harness/kubernetes/namespace';
 import { isReady } from '../../harness/kubernetes/status';
 import { MemberSize } from '../../harness/member-size';
 import { installObjectStore } from '../../harness/object-store';
-import { expected } from '../../harness/guarantees/broken';
 import { Figures } from '../../harness/record';
 import { Connection } from '../../systems/valkey/connection';
 import { CLIENT, CLUSTER, SERVERS, ValkeyDeclaration } from '../../systems/valkey/declaration';

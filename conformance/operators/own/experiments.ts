@@ -1,9 +1,9 @@
 // The experiments with the operator of examples/own-operator. Each returns its measurements, or throws an error.
 import { OperatorWorld, PATIENCE_SECONDS } from './world';
 import { LocalCluster } from '../../harness/cluster/cluster';
+import { Broken, expected } from '../../harness/guarantees/broken';
 import { Api, KubeObject } from '../../harness/kubernetes/api';
 import { condition } from '../../harness/kubernetes/status';
-import { Broken, expected } from '../../harness/guarantees/broken';
 import { Figures, seconds } from '../../harness/record';
 
 /** Installs the CRD, the permissions and two controllers. Then creates a Cache, and waits until it is Ready. */

@@ -1,9 +1,9 @@
 // The operator of examples/own-operator with a Cache, on which the experiments run.
 import { manifests } from './example';
+import { Broken } from '../../harness/guarantees/broken';
 import { Api, KubeObject, Selection } from '../../harness/kubernetes/api';
 import { namespaceOf } from '../../harness/kubernetes/namespace';
 import { condition, isReady } from '../../harness/kubernetes/status';
-import { Broken } from '../../harness/guarantees/broken';
 import { PAUSE_IMAGE } from '../../images/pause';
 
 /** A time limit that no experiment needs. */

@@ -1,9 +1,9 @@
 // The experiments with the Prometheus operator.
 import { ALL_SYSTEMS, declareAllSystems, declareServers, SERVERS } from './declaration';
 import { InstalledPrometheus, PATIENCE_SECONDS } from './installation';
+import { Broken, expected } from '../../harness/guarantees/broken';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { poll } from '../../harness/poll';
-import { Broken, expected } from '../../harness/guarantees/broken';
 import { Figures, seconds } from '../../harness/record';
 import { ActiveAlert, PrometheusApi, ScrapeTarget } from '../../harness/watching/prometheus-api';
 import { alertsIn, rulesIn } from '../../harness/watching/promtool';

@@ -1,6 +1,6 @@
 // The experiments with the Secrets of grants. Each returns its measurements, or throws an error.
-import { KubeObject } from '../../harness/kubernetes/api';
 import { expected } from '../../harness/guarantees/broken';
+import { KubeObject } from '../../harness/kubernetes/api';
 import { Figures, seconds } from '../../harness/record';
 import { CLIENTS, ONLY_URL } from '../options/experiments';
 import { World } from '../world';

@@ -1,8 +1,8 @@
 // Troubles of servers whose pods are Ready, or whose cause is in another pod.
 import { declarePostgres, declareValkey, LIMIT_MEBIBYTES } from './declaration';
 import { EvidenceWorld, EVIDENCE_SECONDS } from './world';
-import { poll } from '../../harness/poll';
 import { expected } from '../../harness/guarantees/broken';
+import { poll } from '../../harness/poll';
 import { Figures, seconds } from '../../harness/record';
 
 const VALKEY_CLI = 'valkey-cli -s /tmp/valkey.sock';

@@ -1,8 +1,8 @@
 // A namespace with one program, in which `status` must print certain lines.
 import { runCommands } from '../../harness/documented';
+import { expected } from '../../harness/guarantees/broken';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { poll } from '../../harness/poll';
-import { expected } from '../../harness/guarantees/broken';
 import { seconds } from '../../harness/record';
 import { StatusWorld } from '../world';
 

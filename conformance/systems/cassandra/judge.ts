@@ -4,8 +4,8 @@ import { PATIENCE_SECONDS } from './client';
 import { TABLE } from './declaration';
 import { CassandraWorld } from './world';
 import { ZONES } from '../../harness/cluster/zones';
-import { KubeObject } from '../../harness/kubernetes/api';
 import { Broken, expected } from '../../harness/guarantees/broken';
+import { KubeObject } from '../../harness/kubernetes/api';
 import { Figures } from '../../harness/record';
 
 const ROWS = 12;

@@ -2,13 +2,13 @@
 import { attempt, CLIENT_CONTAINER, Outcome, PATIENCE_SECONDS, Request, Row, WITNESS } from './client';
 import { CassandraDeclaration, CLUSTER, declare, MEMBER, MEMBERS } from './declaration';
 import { LocalCluster } from '../../harness/cluster/cluster';
+import { Defect, withDefects } from '../../harness/guarantees/defect';
 import { Api, KubeObject, Selection } from '../../harness/kubernetes/api';
 import { namespaceOf, removeAtOnce } from '../../harness/kubernetes/namespace';
 import { PodLogs } from '../../harness/kubernetes/pod-logs';
 import { condition, containerId, isReady } from '../../harness/kubernetes/status';
 import { Ledger } from '../../harness/ledger';
 import { poll } from '../../harness/poll';
-import { Defect, withDefects } from '../../harness/guarantees/defect';
 import { forPrometheusOperator } from '../../harness/watching/scraped';
 
 export class CassandraWorld {

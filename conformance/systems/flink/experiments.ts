@@ -2,10 +2,10 @@
 import { PATIENCE_SECONDS, Processor } from './processor';
 import { FlinkWorld } from './world';
 import { BROKEN, CHANGED, OVERWRITTEN, RELEASE, ROLL_BACK, STOPPED } from './worlds';
+import { expected } from '../../harness/guarantees/broken';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { removeNamespace } from '../../harness/kubernetes/namespace';
 import { loseObjects } from '../../harness/lost-cluster';
-import { expected } from '../../harness/guarantees/broken';
 import { Figures, secondsSince } from '../../harness/record';
 
 /** The kubelet waits up to five minutes before it restarts a container, and then the job needs time to start. */

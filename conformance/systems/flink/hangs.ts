@@ -3,9 +3,9 @@ import { setTimeout as sleep } from 'timers/promises';
 import { recovers } from './experiments';
 import { FlinkWorld } from './world';
 import { whileFrozen } from '../../harness/cluster/frozen';
+import { expected } from '../../harness/guarantees/broken';
 import { containerId } from '../../harness/kubernetes/status';
 import { whileStoreHangs } from '../../harness/object-store';
-import { expected } from '../../harness/guarantees/broken';
 import { Figures, seconds, secondsSince } from '../../harness/record';
 
 /** Longer than Flink's heartbeat timeout, the failures of the liveness probe and the start of a worker together. */

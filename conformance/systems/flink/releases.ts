@@ -3,8 +3,8 @@ import { declare, FlinkDeclaration } from './declaration';
 import { countingImageName } from './job';
 import { PATIENCE_SECONDS } from './processor';
 import { FlinkWorld } from './world';
-import { loseObjects } from '../../harness/lost-cluster';
 import { expected } from '../../harness/guarantees/broken';
+import { loseObjects } from '../../harness/lost-cluster';
 import { Figures, seconds } from '../../harness/record';
 import { FlinkLogLevel } from 'cdk8s-data';
 

@@ -2,8 +2,8 @@
 import { FlinkDeclaration } from './declaration';
 import { PATIENCE_SECONDS } from './processor';
 import { FlinkWorld } from './world';
-import { loseObjects } from '../../harness/lost-cluster';
 import { expected } from '../../harness/guarantees/broken';
+import { loseObjects } from '../../harness/lost-cluster';
 import { Figures, seconds } from '../../harness/record';
 
 /** The commits, as changes of the first one. The program with `extra` has one more operator with state. */

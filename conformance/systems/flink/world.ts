@@ -6,11 +6,11 @@ import { declare, FlinkDeclaration, OUT, PROCESSOR } from './declaration';
 import { PATIENCE_SECONDS, Processor } from './processor';
 import { LocalCluster } from '../../harness/cluster/cluster';
 import { volumeFolder } from '../../harness/cluster/volumes';
+import { Broken } from '../../harness/guarantees/broken';
 import { KubeObject, Selection } from '../../harness/kubernetes/api';
 import { namespaceOf, removeNamespace } from '../../harness/kubernetes/namespace';
 import { condition } from '../../harness/kubernetes/status';
 import { installObjectStore } from '../../harness/object-store';
-import { Broken } from '../../harness/guarantees/broken';
 import { forPrometheusOperator } from '../../harness/watching/scraped';
 
 /** A time limit for committing the files of a checkpoint. */

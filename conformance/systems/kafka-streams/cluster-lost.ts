@@ -3,10 +3,10 @@
 import { CLUSTER, NAMESPACE, PROCESSOR, ROLLED, SUSPENDED } from './declaration';
 import { restoredBy } from './experiments';
 import { PATIENCE_SECONDS, PODS, StreamsWorld, WORKER } from './world';
+import { expected } from '../../harness/guarantees/broken';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { isReady } from '../../harness/kubernetes/status';
 import { loseClaim, loseObjects } from '../../harness/lost-cluster';
-import { expected } from '../../harness/guarantees/broken';
 import { Figures, secondsSince } from '../../harness/record';
 
 const BUDGET = {

@@ -2,10 +2,10 @@
 import { declare, NAMESPACE, PARTITIONS, PORT, PROCESSOR, StreamsDeclaration } from './declaration';
 import { faultsOf, Totals } from './totals';
 import { LocalCluster } from '../../harness/cluster/cluster';
+import { expected } from '../../harness/guarantees/broken';
 import { Api, KubeObject } from '../../harness/kubernetes/api';
 import { namespaceOf, removeAtOnce } from '../../harness/kubernetes/namespace';
 import { condition, isReady } from '../../harness/kubernetes/status';
-import { expected } from '../../harness/guarantees/broken';
 import { Writer } from '../kafka/writer';
 
 export const PATIENCE_SECONDS = 600;

@@ -2,8 +2,8 @@
 // reported offset with its value, no message may be duplicated, and the messages of each writer process must be in
 // order within a partition.
 import { Acknowledged } from './writer';
-import { Api } from '../../harness/kubernetes/api';
 import { Broken } from '../../harness/guarantees/broken';
+import { Api } from '../../harness/kubernetes/api';
 
 /** Options of a reader. */
 interface Consumer {

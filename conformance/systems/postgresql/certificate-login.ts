@@ -2,8 +2,8 @@
 import { Client, Outcome, PATIENCE_SECONDS } from './client';
 import { PSQL } from './witness';
 import { LeakedKey } from '../../certificates/leaked-key';
-import { poll } from '../../harness/poll';
 import { expected } from '../../harness/guarantees/broken';
+import { poll } from '../../harness/poll';
 
 const WITH_KEY = `umask 077
 printf %s "$1" > /tmp/leaked.crt

@@ -5,10 +5,10 @@ import { DATABASE, declare, OWN_SECRET, PostgresDeclaration } from './declaratio
 import { Writer } from './writer';
 import { LocalCluster } from '../../harness/cluster/cluster';
 import { volumeFolder } from '../../harness/cluster/volumes';
+import { Defect, withDefects } from '../../harness/guarantees/defect';
 import { Api, KubeObject, Selection } from '../../harness/kubernetes/api';
 import { namespaceOf, removeAtOnce } from '../../harness/kubernetes/namespace';
 import { condition, containerId, isReady } from '../../harness/kubernetes/status';
-import { Defect, withDefects } from '../../harness/guarantees/defect';
 
 /** The container of the instance. */
 export const SERVER = 'server';

@@ -2,10 +2,10 @@
 import { Client, PATIENCE_SECONDS } from './client';
 import { CLIENT_CONTAINER, WITNESS } from './witness';
 import { Writes } from '../../gray-failures/target';
+import { Broken } from '../../harness/guarantees/broken';
 import { Api } from '../../harness/kubernetes/api';
 import { PodLogs } from '../../harness/kubernetes/pod-logs';
 import { Ledger } from '../../harness/ledger';
-import { Broken } from '../../harness/guarantees/broken';
 
 export class Writer extends Ledger {
   /** A pod of the witness, for other commands. */

@@ -4,10 +4,10 @@ import * as path from 'path';
 import { BatchDeclaration, declareBatch, JOB } from './declaration';
 import { SparkWorld } from './world';
 import { LocalCluster } from '../../harness/cluster/cluster';
-import { KubeObject } from '../../harness/kubernetes/api';
-import { condition } from '../../harness/kubernetes/status';
 import { Broken, expected } from '../../harness/guarantees/broken';
 import { Defect, withDefects } from '../../harness/guarantees/defect';
+import { KubeObject } from '../../harness/kubernetes/api';
+import { condition } from '../../harness/kubernetes/status';
 
 /** The constants of the program. */
 const ROWS = 200_000,

@@ -6,9 +6,9 @@ import { CLUSTER, declareStream, PROCESSOR, SINK, StreamDeclaration } from './de
 import { labelSpotNodes, scheduleOn, SPOT, STABLE } from './nodes';
 import { PATIENCE_SECONDS, SparkWorld } from './world';
 import { LocalCluster } from '../../harness/cluster/cluster';
+import { expected } from '../../harness/guarantees/broken';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { isReady } from '../../harness/kubernetes/status';
-import { expected } from '../../harness/guarantees/broken';
 import { consume } from '../kafka/reader';
 import { Writer } from '../kafka/writer';
 

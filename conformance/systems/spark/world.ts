@@ -1,11 +1,11 @@
 // A namespace with an object store, and the pods of a Spark application in it.
 import { labelSpotNodes, scheduleOn, SPOT, STABLE } from './nodes';
 import { LocalCluster } from '../../harness/cluster/cluster';
+import { Broken } from '../../harness/guarantees/broken';
 import { Api, KubeObject } from '../../harness/kubernetes/api';
 import { namespaceOf, removeAtOnce } from '../../harness/kubernetes/namespace';
 import { installObjectStore } from '../../harness/object-store';
 import { poll } from '../../harness/poll';
-import { Broken } from '../../harness/guarantees/broken';
 
 /** A time limit that is longer than any step takes. */
 export const PATIENCE_SECONDS = 720;

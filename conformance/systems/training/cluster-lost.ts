@@ -2,8 +2,8 @@
 import { declare, JOB, STEPS, TrainingDeclaration } from './declared';
 import { interrupt } from './experiments';
 import { TrainingWorld } from './world';
-import { loseClaim, loseObjects } from '../../harness/lost-cluster';
 import { expected } from '../../harness/guarantees/broken';
+import { loseClaim, loseObjects } from '../../harness/lost-cluster';
 import { Figures } from '../../harness/record';
 import { JAX_IMAGE } from '../../images/jax/recipe';
 import { AT } from '../../images/trainers';

@@ -2,10 +2,10 @@
 import { Duration } from 'cdk8s';
 import { PATIENCE_SECONDS, TrainingWorld } from './world';
 import { whileFrozen } from '../../harness/cluster/frozen';
+import { Broken, expected } from '../../harness/guarantees/broken';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { condition } from '../../harness/kubernetes/status';
 import { whileStoreHangs } from '../../harness/object-store';
-import { Broken, expected } from '../../harness/guarantees/broken';
 import { Figures, seconds } from '../../harness/record';
 import { PYTORCH_IMAGE } from '../../images/pytorch/recipe';
 import { PyTorch, TrainingJobProps } from 'cdk8s-data';

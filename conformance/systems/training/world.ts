@@ -4,12 +4,12 @@ import * as path from 'path';
 import { declare, JOB, LOSS, STEPS, TrainingDeclaration } from './declared';
 import { LocalCluster } from '../../harness/cluster/cluster';
 import { volumeFolder } from '../../harness/cluster/volumes';
+import { Broken, expected } from '../../harness/guarantees/broken';
 import { Api, KubeObject, Selection } from '../../harness/kubernetes/api';
 import { namespaceOf, removeNamespace } from '../../harness/kubernetes/namespace';
 import { condition } from '../../harness/kubernetes/status';
 import { installObjectStore } from '../../harness/object-store';
 import { poll } from '../../harness/poll';
-import { Broken, expected } from '../../harness/guarantees/broken';
 import { TrainingJobProps } from 'cdk8s-data';
 
 /** A time limit that is longer than any experiment takes. */

@@ -4,8 +4,8 @@ import { setTimeout as sleep } from 'timers/promises';
 import { planned } from './judge';
 import { filterPackets } from './packet-filter';
 import { PATIENCE_SECONDS, SENTINEL_PORT, ValkeyWorld } from './world';
-import { KubeObject } from '../../harness/kubernetes/api';
 import { expected } from '../../harness/guarantees/broken';
+import { KubeObject } from '../../harness/kubernetes/api';
 import { Figures, secondsSince } from '../../harness/record';
 
 /** As kube-router rejects a connection that no policy admits. */

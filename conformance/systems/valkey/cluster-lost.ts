@@ -2,9 +2,9 @@
 import { CLIENT, SERVERS } from './declaration';
 import { lostWrites, writeOldKey } from './judge';
 import { PATIENCE_SECONDS, SERVER_PORT, ValkeyWorld } from './world';
+import { expected } from '../../harness/guarantees/broken';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { namespaceOf } from '../../harness/kubernetes/namespace';
-import { expected } from '../../harness/guarantees/broken';
 import { Figures } from '../../harness/record';
 
 const claimName = (pod: KubeObject) => `data-${pod.metadata.name}`;

@@ -3,9 +3,9 @@ import { setTimeout as sleep } from 'timers/promises';
 import { LOSS_SECONDS, lostWrites, unplanned } from './judge';
 import { filterPackets } from './packet-filter';
 import { PATIENCE_SECONDS, PROXY_PORT, SERVER_PORT, ValkeyWorld } from './world';
+import { expected } from '../../harness/guarantees/broken';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { containerId } from '../../harness/kubernetes/status';
-import { expected } from '../../harness/guarantees/broken';
 import { Figures, secondsSince } from '../../harness/record';
 
 /** Waits until none of these pods has its former containers. */

@@ -7,8 +7,8 @@ import { Connection } from './connection';
 import { CLIENT } from './declaration';
 import { PATIENCE_SECONDS, ValkeyWorld } from './world';
 import { volumeFolder } from '../../harness/cluster/volumes';
-import { containerId } from '../../harness/kubernetes/status';
 import { expected } from '../../harness/guarantees/broken';
+import { containerId } from '../../harness/kubernetes/status';
 import { Figures, secondsSince } from '../../harness/record';
 
 const MIB = 1024 * 1024;

@@ -3,9 +3,9 @@ import { Connection, Refused } from './connection';
 import { CLIENT, CLUSTER, SERVERS } from './declaration';
 import { planned, writeOldKey } from './judge';
 import { PATIENCE_SECONDS, SENTINEL_PORT, SERVER_PORT, ValkeyWorld } from './world';
+import { expected } from '../../harness/guarantees/broken';
 import { rolloutRestart } from '../../harness/kubernetes/rollout';
 import { containerId, isReady } from '../../harness/kubernetes/status';
-import { expected } from '../../harness/guarantees/broken';
 import { Figures, seconds } from '../../harness/record';
 
 export async function install(world: ValkeyWorld): Promise<Figures> {

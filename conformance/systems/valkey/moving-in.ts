@@ -5,10 +5,10 @@ import { Cpu, Deployment, EnvValue, ImagePullPolicy, Secret, Volume } from 'cdk8
 import { CLIENT, SERVERS } from './declaration';
 import { PATIENCE_SECONDS, ValkeyWorld } from './world';
 import { documentedSteps, runCommands } from '../../harness/documented';
+import { expected } from '../../harness/guarantees/broken';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { RESTRICTED } from '../../harness/kubernetes/client-patches';
 import { isReady } from '../../harness/kubernetes/status';
-import { expected } from '../../harness/guarantees/broken';
 import { Figures } from '../../harness/record';
 import { VALKEY_IMAGE } from '../../images/valkey/recipe';
 

@@ -9,9 +9,9 @@ import { inject, roles } from './gray-failures';
 import { unplanned } from './judge';
 import { BUSY_LOOP } from './limits';
 import { PATIENCE_SECONDS, SERVER_PORT, ValkeyWorld } from './world';
+import { Broken, expected } from '../../harness/guarantees/broken';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { poll } from '../../harness/poll';
-import { Broken, expected } from '../../harness/guarantees/broken';
 import { Figures, seconds, secondsSince } from '../../harness/record';
 
 /** Longer than all failed liveness probes that a restart needs. */

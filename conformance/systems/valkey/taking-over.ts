@@ -5,8 +5,8 @@ import { install, useGrant } from './maintenance';
 import { PATIENCE_SECONDS, ValkeyWorld } from './world';
 import { releasedObjects } from '../../../test/released/releases';
 import { LocalCluster } from '../../harness/cluster/cluster';
-import { KubeObject } from '../../harness/kubernetes/api';
 import { expected } from '../../harness/guarantees/broken';
+import { KubeObject } from '../../harness/kubernetes/api';
 import { Figures } from '../../harness/record';
 import { ValkeyVersion } from 'cdk8s-data';
 

@@ -6,11 +6,11 @@ import { CLIENT, CLUSTER, declare, SERVERS, ValkeyDeclaration } from './declarat
 import { UntimedClients } from './untimed-clients';
 import { Writer } from './writer';
 import { LocalCluster } from '../../harness/cluster/cluster';
+import { Defect, withDefects } from '../../harness/guarantees/defect';
 import { Api, KubeObject, Selection } from '../../harness/kubernetes/api';
 import { namespaceOf, removeAtOnce } from '../../harness/kubernetes/namespace';
 import { isReady } from '../../harness/kubernetes/status';
 import { poll } from '../../harness/poll';
-import { Defect, withDefects } from '../../harness/guarantees/defect';
 
 /** A time limit that also holds on a busy machine. */
 export const PATIENCE_SECONDS = 240;

@@ -1,10 +1,10 @@
 // Tests that one apply takes over a capture and the backups of the release 2f5c2a9e.
 import { declare, declareRestored } from './declaration';
 import { releasedObjects } from '../../../test/released/releases';
+import { expected } from '../../harness/guarantees/broken';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { namespaceOf } from '../../harness/kubernetes/namespace';
 import { installObjectStore } from '../../harness/object-store';
-import { expected } from '../../harness/guarantees/broken';
 import { Figures } from '../../harness/record';
 import { CapturedTable } from '../../systems/kafka/connect/captured-table';
 import { WRITER } from '../../systems/kafka/connect/declaration';

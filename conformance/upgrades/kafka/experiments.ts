@@ -1,8 +1,8 @@
 // Runs the newest Kafka, which the other suites don't, because the operators lack it. One broker and one controller
 // keep that cheap.
 import { NEWEST_KAFKA } from './declaration';
-import { condition } from '../../harness/kubernetes/status';
 import { expected } from '../../harness/guarantees/broken';
+import { condition } from '../../harness/kubernetes/status';
 import { Figures } from '../../harness/record';
 import { KafkaDeclaration } from '../../systems/kafka/declaration';
 import { underLoad } from '../../systems/kafka/experiments/experiment';

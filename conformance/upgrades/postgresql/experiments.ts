@@ -1,9 +1,9 @@
 // Upgrades PostgreSQL 17 to 18 with the steps of the manual.
 import { RESTORED_18, WRITER } from './declaration';
+import { expected } from '../../harness/guarantees/broken';
 import { namespaceOf } from '../../harness/kubernetes/namespace';
 import { isReady } from '../../harness/kubernetes/status';
 import { installObjectStore } from '../../harness/object-store';
-import { expected } from '../../harness/guarantees/broken';
 import { Figures, seconds } from '../../harness/record';
 import { refuses } from '../../systems/postgresql/experiments/failures';
 import { PostgresWorld } from '../../systems/postgresql/world';

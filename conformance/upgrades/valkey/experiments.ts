@@ -1,6 +1,6 @@
 // Upgrades Valkey 8 to 9, and tries the ways back.
-import { isReady } from '../../harness/kubernetes/status';
 import { expected } from '../../harness/guarantees/broken';
+import { isReady } from '../../harness/kubernetes/status';
 import { Figures } from '../../harness/record';
 import { CLIENT, SERVERS } from '../../systems/valkey/declaration';
 import { restoreSnapshot } from '../../systems/valkey/documented';

@@ -78,8 +78,9 @@ export function withGuarantees(plan: WorkloadPlan, guarantees: GuaranteeFacts): 
 export function remainingConflicts(conflicts: ConflictPlan[], guarantees: GuaranteeFacts): ConflictPlan[] {
   return conflicts.filter(({ guarantee }) => {
     if (guarantee.startsWith('survives')) return guarantees.survives !== Failure.NONE;
-    if (guarantee === 'keepsAcknowledgedWrites' || guarantee === 'servesDuringMaintenance')
-      {return guarantees[guarantee];}
+    if (guarantee === 'keepsAcknowledgedWrites' || guarantee === 'servesDuringMaintenance') {
+      return guarantees[guarantee];
+    }
     return true;
   });
 }

@@ -1,6 +1,6 @@
 // Experiments with logins, grants and encryption.
-import { openPort } from '../../../harness/kubernetes/policies';
 import { expected } from '../../../harness/guarantees/broken';
+import { openPort } from '../../../harness/kubernetes/policies';
 import { Figures } from '../../../harness/record';
 import { AUTHORITY_PATH, CLIENT_CONTAINER, OUTSIDER, READER, Request, WITNESS } from '../client';
 import { CLUSTER, KEYSPACE, MEMBER, OTHER_KEYSPACE, TABLE } from '../declaration';

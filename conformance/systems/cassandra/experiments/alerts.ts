@@ -2,8 +2,8 @@
 import { mkdtempSync, rmSync } from 'fs';
 import { tmpdir } from 'os';
 import { join } from 'path';
-import { KubeObject } from '../../../harness/kubernetes/api';
 import { expected } from '../../../harness/guarantees/broken';
+import { KubeObject } from '../../../harness/kubernetes/api';
 import { Figures } from '../../../harness/record';
 import { alertsIn, Firing, Rules, rulesIn, summaryOf, tryMoments } from '../../../harness/watching/promtool';
 import { lasting, Sample, scrape, valuesOf } from '../../../harness/watching/scraped';

@@ -2,9 +2,9 @@
 import * as fs from 'fs';
 import * as path from 'path';
 import { volumeFolder } from '../../../harness/cluster/volumes';
+import { expected } from '../../../harness/guarantees/broken';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { loseObjects } from '../../../harness/lost-cluster';
-import { expected } from '../../../harness/guarantees/broken';
 import { Figures, seconds } from '../../../harness/record';
 import { CLUSTER, declare, MEMBER, MEMBERS } from '../declaration';
 import { oneRing, stored } from '../judge';

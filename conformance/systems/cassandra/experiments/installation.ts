@@ -1,6 +1,6 @@
 // Experiments with new rings and new members.
-import { isReady } from '../../../harness/kubernetes/status';
 import { expected } from '../../../harness/guarantees/broken';
+import { isReady } from '../../../harness/kubernetes/status';
 import { Figures, seconds, secondsSince } from '../../../harness/record';
 import { oneRing, nothingLost, survived, writesContinue } from '../judge';
 import { CassandraWorld } from '../world';

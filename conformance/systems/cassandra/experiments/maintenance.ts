@@ -1,8 +1,8 @@
 // Experiments with planned restarts.
 import { warnsOfOne } from './alerts';
 import { ZONE_LABEL } from '../../../harness/cluster/zones';
-import { isReady } from '../../../harness/kubernetes/status';
 import { expected } from '../../../harness/guarantees/broken';
+import { isReady } from '../../../harness/kubernetes/status';
 import { Figures, seconds } from '../../../harness/record';
 import { MEMBERS } from '../declaration';
 import { survived, writesContinue } from '../judge';

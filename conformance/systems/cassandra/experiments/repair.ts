@@ -1,7 +1,7 @@
 // The experiment with the scheduled repair.
 import { setTimeout as sleep } from 'timers/promises';
-import { KubeObject } from '../../../harness/kubernetes/api';
 import { Broken } from '../../../harness/guarantees/broken';
+import { KubeObject } from '../../../harness/kubernetes/api';
 import { Figures, secondsSince } from '../../../harness/record';
 import { PATIENCE_SECONDS } from '../client';
 import { addressOf, seenAsDown, stored, survived, writesContinue } from '../judge';

@@ -1,6 +1,6 @@
 // Experiments with a ring that has grown and loses a member again, by the steps of "Fewer members".
-import { KubeObject } from '../../../harness/kubernetes/api';
 import { expected } from '../../../harness/guarantees/broken';
+import { KubeObject } from '../../../harness/kubernetes/api';
 import { Figures, seconds } from '../../../harness/record';
 import { CassandraDeclaration, CLUSTER, declare, KEYSPACE, MEMBERS } from '../declaration';
 import { nothingLost, oneRing } from '../judge';

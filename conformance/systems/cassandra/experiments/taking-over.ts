@@ -1,7 +1,7 @@
 // Tests that one apply takes over an installation of the release 622ad5b.
 import { releasedObjects } from '../../../../test/released/releases';
-import { KubeObject } from '../../../harness/kubernetes/api';
 import { expected } from '../../../harness/guarantees/broken';
+import { KubeObject } from '../../../harness/kubernetes/api';
 import { Figures } from '../../../harness/record';
 import { CassandraDeclaration, DISKS } from '../declaration';
 import { survived } from '../judge';

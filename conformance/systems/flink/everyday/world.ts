@@ -18,11 +18,11 @@ import { faultsOf, Order, PRINT_ORDERS, wrongTotals } from './orders';
 import { runName } from '../../../../src/systems/flink/identity';
 import { LocalCluster } from '../../../harness/cluster/cluster';
 import { volumeFolder } from '../../../harness/cluster/volumes';
+import { Broken } from '../../../harness/guarantees/broken';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { namespaceOf } from '../../../harness/kubernetes/namespace';
 import { isReady } from '../../../harness/kubernetes/status';
 import { installObjectStore } from '../../../harness/object-store';
-import { Broken } from '../../../harness/guarantees/broken';
 import { PATIENCE_SECONDS, Processor } from '../processor';
 
 /** A time limit until the output of an order is committed, which includes the interval at which files are closed. */

@@ -3,10 +3,10 @@
 import { CLUSTER, declare, PipelineDeclaration, PROCESSOR, TOTALS } from './declaration';
 import { runName } from '../../../../src/systems/flink/identity';
 import { LocalCluster } from '../../../harness/cluster/cluster';
+import { Broken } from '../../../harness/guarantees/broken';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { namespaceOf, removeAtOnce } from '../../../harness/kubernetes/namespace';
 import { isReady } from '../../../harness/kubernetes/status';
-import { Broken } from '../../../harness/guarantees/broken';
 import { consume } from '../../kafka/reader';
 import { Writer } from '../../kafka/writer';
 import { miscounted } from '../counted';

@@ -2,8 +2,8 @@
 import { readFileSync } from 'fs';
 import { FIRST, NAMESPACE, PAUSED, SECOND, SKIPPING } from './declaration';
 import { SqlWorld } from './world';
-import { KubeObject } from '../../../harness/kubernetes/api';
 import { expected } from '../../../harness/guarantees/broken';
+import { KubeObject } from '../../../harness/kubernetes/api';
 import { Figures, secondsSince } from '../../../harness/record';
 import { killWorker } from '../experiments';
 

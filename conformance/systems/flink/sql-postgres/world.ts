@@ -2,10 +2,10 @@
 import { COUNTRIES, declare, NAMESPACE, PROCESSOR, PRODUCER, READER, SqlDeclaration } from './declaration';
 import { runName } from '../../../../src/systems/flink/identity';
 import { LocalCluster } from '../../../harness/cluster/cluster';
+import { expected } from '../../../harness/guarantees/broken';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { namespaceOf } from '../../../harness/kubernetes/namespace';
 import { isReady } from '../../../harness/kubernetes/status';
-import { expected } from '../../../harness/guarantees/broken';
 import { FAST_JAVA } from '../../kafka/connect/workloads';
 import { PSQL } from '../../postgresql/witness';
 import { PATIENCE_SECONDS, Processor } from '../processor';

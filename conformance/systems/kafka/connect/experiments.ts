@@ -2,8 +2,8 @@
 import { CapturedTable } from './captured-table';
 import { CAPTURE, CAPTURED, declare, REMOVED, SUSPENDED, WRITER } from './declaration';
 import { ConnectWorld, WORKER, WORKERS } from './world';
-import { KubeObject } from '../../../harness/kubernetes/api';
 import { expected } from '../../../harness/guarantees/broken';
+import { KubeObject } from '../../../harness/kubernetes/api';
 import { Figures, seconds } from '../../../harness/record';
 import { CLIENT_CONTAINER } from '../../postgresql/witness';
 

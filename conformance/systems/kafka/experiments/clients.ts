@@ -1,8 +1,8 @@
 // Tests which clients can connect.
 import { clientProperties } from './client-files';
+import { Broken } from '../../../harness/guarantees/broken';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { openPort } from '../../../harness/kubernetes/policies';
-import { Broken } from '../../../harness/guarantees/broken';
 import { CLUSTER, OTHER_TOPIC, OUTSIDE_HOST, OUTSIDE_PORT } from '../declaration';
 import { KafkaWorld } from '../world';
 

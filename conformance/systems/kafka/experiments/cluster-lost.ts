@@ -1,7 +1,7 @@
 // Tests the loss of the Kubernetes cluster, after which the same manifests are applied to the same volumes.
+import { expected } from '../../../harness/guarantees/broken';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { loseClaim, loseObjects } from '../../../harness/lost-cluster';
-import { expected } from '../../../harness/guarantees/broken';
 import { Figures, seconds } from '../../../harness/record';
 import { CLUSTER } from '../declaration';
 import { KafkaWorld, PATIENCE_SECONDS } from '../world';

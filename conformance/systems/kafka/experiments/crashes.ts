@@ -4,9 +4,9 @@ import { REQUEST_TIMEOUT_SECONDS } from './maintenance';
 import { LocalCluster } from '../../../harness/cluster/cluster';
 import { NODE_GRACE_SECONDS } from '../../../harness/cluster/control-plane';
 import { zonesOfNodes } from '../../../harness/cluster/zones';
+import { Broken } from '../../../harness/guarantees/broken';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { isReady } from '../../../harness/kubernetes/status';
-import { Broken } from '../../../harness/guarantees/broken';
 import { Component, CONNECTED, KafkaWorld, PATIENCE_SECONDS } from '../world';
 
 /**

@@ -1,8 +1,8 @@
 // Tests the installation of clusters.
 import { LocalCluster } from '../../../harness/cluster/cluster';
 import { zonesOfNodes } from '../../../harness/cluster/zones';
-import { isReady } from '../../../harness/kubernetes/status';
 import { Broken } from '../../../harness/guarantees/broken';
+import { isReady } from '../../../harness/kubernetes/status';
 import { CLUSTER } from '../declaration';
 import { KafkaWorld, PATIENCE_SECONDS } from '../world';
 

@@ -1,8 +1,8 @@
 // Tests planned maintenance: rolling restarts, evictions and node drains.
 import { Figures, underLoad } from './experiment';
+import { Broken } from '../../../harness/guarantees/broken';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { isReady } from '../../../harness/kubernetes/status';
-import { Broken } from '../../../harness/guarantees/broken';
 import { partitions } from '../assignment';
 import { CLUSTER } from '../declaration';
 import { Component, CONNECTED, KafkaWorld, PATIENCE_SECONDS } from '../world';

@@ -1,9 +1,9 @@
 // Tests the platform's options for the network on an installed cluster.
 import { underLoad } from './experiment';
 import { REQUEST_TIMEOUT_SECONDS } from './maintenance';
+import { Broken, expected } from '../../../harness/guarantees/broken';
 import { denyByDefault } from '../../../harness/kubernetes/policies';
 import { unresolvedByMusl } from '../../../harness/musl-lookup';
-import { Broken, expected } from '../../../harness/guarantees/broken';
 import { Figures } from '../../../harness/record';
 import { KafkaDeclaration } from '../declaration';
 import { CONNECTED, KafkaWorld } from '../world';

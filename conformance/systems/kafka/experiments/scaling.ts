@@ -1,7 +1,7 @@
 // Tests scaling out and in: partitions must be distributed as declared, and no data may be lost.
 import { Figures, underLoad } from './experiment';
-import { condition, isReady } from '../../../harness/kubernetes/status';
 import { Broken } from '../../../harness/guarantees/broken';
+import { condition, isReady } from '../../../harness/kubernetes/status';
 import { Partition, partitions, throttles, zones } from '../assignment';
 import { OTHER_TOPIC } from '../declaration';
 import { CONNECTED, KafkaWorld, PATIENCE_SECONDS } from '../world';

@@ -2,9 +2,9 @@
 import { Figures, underLoad } from './experiment';
 import { REQUEST_TIMEOUT_SECONDS } from './maintenance';
 import { LocalCluster } from '../../../harness/cluster/cluster';
+import { Broken } from '../../../harness/guarantees/broken';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { condition, isReady } from '../../../harness/kubernetes/status';
-import { Broken } from '../../../harness/guarantees/broken';
 import { CLUSTER, declare } from '../declaration';
 import { releasedChange, releasedCluster } from '../released';
 import { Component, CONNECTED, KafkaWorld, PATIENCE_SECONDS } from '../world';

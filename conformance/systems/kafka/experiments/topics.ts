@@ -1,7 +1,7 @@
 // Tests changes of a topic: creating it, adding partitions, and changing settings. Removing partitions must be
 // rejected.
-import { condition } from '../../../harness/kubernetes/status';
 import { Broken } from '../../../harness/guarantees/broken';
+import { condition } from '../../../harness/kubernetes/status';
 import { Figures } from '../../../harness/record';
 import { OTHER_TOPIC } from '../declaration';
 import { CONNECTED, KafkaWorld } from '../world';

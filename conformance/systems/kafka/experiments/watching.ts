@@ -1,7 +1,7 @@
 // Tests the alerts with the metrics of real servers. The metrics are repeated over hours of simulated time.
+import { Broken } from '../../../harness/guarantees/broken';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { isReady } from '../../../harness/kubernetes/status';
-import { Broken } from '../../../harness/guarantees/broken';
 import { alertsIn, Firing, Rules, rulesIn, summaryOf, tryMoments } from '../../../harness/watching/promtool';
 import { forPrometheusOperator, lasting, Sample, scrape, valuesOf } from '../../../harness/watching/scraped';
 import { declare } from '../declaration';

@@ -3,9 +3,9 @@ import { ANONYMOUS_PORT, Client, CLUSTER, declare, NAMESPACE, NODE, PASSWORD_POR
 import { PATIENCE_SECONDS, StrimziWorld } from './world';
 import { status } from '../../../harness/commands';
 import { documentedCommands, runCommands } from '../../../harness/documented';
-import { poll } from '../../../harness/poll';
 import { expected } from '../../../harness/guarantees/broken';
 import { secondApply } from '../../../harness/guarantees/second-apply';
+import { poll } from '../../../harness/poll';
 import { Figures, seconds } from '../../../harness/record';
 
 const RECORDS = 1000;

@@ -2,8 +2,8 @@
 import { ReplicatedWorld } from './replicated-world';
 import { API_VERSION, PATIENCE_SECONDS } from './world';
 import { status } from '../../../harness/commands';
-import { poll } from '../../../harness/poll';
 import { expected } from '../../../harness/guarantees/broken';
+import { poll } from '../../../harness/poll';
 import { Figures, seconds } from '../../../harness/record';
 import { partitions } from '../assignment';
 import { CLUSTER } from '../declaration';

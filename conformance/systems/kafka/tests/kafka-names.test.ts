@@ -1,9 +1,9 @@
 // An installed cluster gets full DNS names and egress rules.
 import { LocalCluster } from '../../../harness/cluster/cluster';
-import { KubeObject } from '../../../harness/kubernetes/api';
 import { Broken } from '../../../harness/guarantees/broken';
 import { mustFailWith } from '../../../harness/guarantees/must-fail';
 import { onlyGrantedPodsConnect } from '../../../harness/guarantees/stranger';
+import { KubeObject } from '../../../harness/kubernetes/api';
 import { recorder } from '../../../harness/record';
 import { CLUSTER } from '../declaration';
 import { install } from '../experiments/installation';

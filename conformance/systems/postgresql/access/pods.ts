@@ -4,10 +4,10 @@ import { Address, CLUSTER, DATABASE, declare, Deployment, Program } from './prog
 import { NEW_VERSION, OLD_VERSION } from './upgrade-images';
 import { hostIn, PORT, PROVIDED, Provider } from '../../../existing/postgresql/provider';
 import { LOOPBACK, Outcome } from '../../../grant-histories/stage';
+import { expected } from '../../../harness/guarantees/broken';
 import { Api, KubeObject } from '../../../harness/kubernetes/api';
 import { condition, isReady } from '../../../harness/kubernetes/status';
 import { poll } from '../../../harness/poll';
-import { expected } from '../../../harness/guarantees/broken';
 import { archiveAll, firstBackup } from '../cloudnative-pg/experiments/backups';
 import { API_VERSION, CloudNativePgWorld, CONTAINER, HEALING_SECONDS } from '../cloudnative-pg/world';
 import { PSQL } from '../witness';

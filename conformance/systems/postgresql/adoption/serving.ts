@@ -13,8 +13,8 @@ import {
 } from './legacy';
 import { describeAccess, describeOldOwnersObjects, dumpSchema, runScript, sameLines } from './state';
 import { LOOPBACK } from '../../../grant-histories/stage';
-import { poll } from '../../../harness/poll';
 import { expected } from '../../../harness/guarantees/broken';
+import { poll } from '../../../harness/poll';
 import { Figures } from '../../../harness/record';
 import { ManagingProgram } from '../processes/declaration';
 import {

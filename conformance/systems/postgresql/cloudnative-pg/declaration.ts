@@ -1,12 +1,12 @@
 // The declarations for the experiments. They use only the public API of the library.
 import { App, Chart, Duration, Size, Testing } from 'cdk8s';
 import { Cpu, Secret } from 'cdk8s-plus-27';
+import { addPooledClients } from './pooled-clients';
 import { CLOUDNATIVE_PG_VERSION } from '../../../harness/artifacts';
 import { ZONES } from '../../../harness/cluster/zones';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { declareSized, MemberSize } from '../../../harness/member-size';
 import { storeIn, StoreOptions } from '../../../harness/object-store';
-import { addPooledClients } from './pooled-clients';
 import { addClient, addWitness } from '../witness';
 import {
   CloudNativePg,

@@ -1,10 +1,10 @@
 // Tests backups in an object store, their retention, and restores.
 import * as fs from 'fs';
 import * as path from 'path';
+import { expected } from '../../../harness/guarantees/broken';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { condition, isReady } from '../../../harness/kubernetes/status';
 import { installObjectStore } from '../../../harness/object-store';
-import { expected } from '../../../harness/guarantees/broken';
 import { Figures, seconds } from '../../../harness/record';
 import { PATIENCE_SECONDS } from '../client';
 import { PostgresWorld } from '../world';

@@ -2,11 +2,11 @@
 // same manifests are applied.
 import * as fs from 'fs';
 import { refuses } from './failures';
+import { expected } from '../../../harness/guarantees/broken';
 import { namespaceOf } from '../../../harness/kubernetes/namespace';
 import { isReady } from '../../../harness/kubernetes/status';
 import { loseClaim, loseObjects } from '../../../harness/lost-cluster';
 import { installObjectStore } from '../../../harness/object-store';
-import { expected } from '../../../harness/guarantees/broken';
 import { Figures, seconds } from '../../../harness/record';
 import { DATABASE } from '../declaration';
 import { PostgresWorld } from '../world';

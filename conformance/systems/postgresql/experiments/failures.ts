@@ -1,9 +1,9 @@
 // Tests restarts, maintenance, and the loss of processes, nodes and data.
 import * as fs from 'fs';
 import * as path from 'path';
+import { expected } from '../../../harness/guarantees/broken';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { containerId, isReady } from '../../../harness/kubernetes/status';
-import { expected } from '../../../harness/guarantees/broken';
 import { Figures } from '../../../harness/record';
 import { PATIENCE_SECONDS } from '../client';
 import { PostgresWorld, SERVER } from '../world';

@@ -1,7 +1,7 @@
 // Tests a new cluster: its settings, its logins, its certificate and its extensions.
 import { X509Certificate } from 'crypto';
-import { containerId } from '../../../harness/kubernetes/status';
 import { expected } from '../../../harness/guarantees/broken';
+import { containerId } from '../../../harness/kubernetes/status';
 import { Figures, seconds, secondsSince } from '../../../harness/record';
 import { Outcome } from '../client';
 import { SERVER, PostgresWorld } from '../world';

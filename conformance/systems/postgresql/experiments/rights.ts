@@ -1,7 +1,7 @@
 // Tests grants and passwords, and their changes.
 import { FIRST_PASSWORD } from './installation';
-import { condition } from '../../../harness/kubernetes/status';
 import { expected } from '../../../harness/guarantees/broken';
+import { condition } from '../../../harness/kubernetes/status';
 import { Figures, seconds } from '../../../harness/record';
 import { Outcome, PATIENCE_SECONDS } from '../client';
 import { OWN_USER, PostgresDeclaration } from '../declaration';

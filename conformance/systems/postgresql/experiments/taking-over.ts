@@ -1,9 +1,9 @@
 // Tests that one apply takes over an installation of the release 622ad5b.
 import { FIRST_PASSWORD } from './installation';
 import { releasedObjects } from '../../../../test/released/releases';
+import { expected } from '../../../harness/guarantees/broken';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { installObjectStore } from '../../../harness/object-store';
-import { expected } from '../../../harness/guarantees/broken';
 import { Figures } from '../../../harness/record';
 import { OWN_USER } from '../declaration';
 import { PostgresWorld } from '../world';

@@ -1,7 +1,7 @@
 // Experiments with Jobs that can't log in.
 import { SHOP, Site } from './site';
-import { freePort } from '../../../harness/local-servers';
 import { expected } from '../../../harness/guarantees/broken';
+import { freePort } from '../../../harness/local-servers';
 import { Figures } from '../../../harness/record';
 import { ADMIN, ADMIN_SECRET, failedWith, PASSWORD, same, succeeded } from '../processes/provider';
 

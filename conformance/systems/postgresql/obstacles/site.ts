@@ -2,9 +2,9 @@
 import { chmodSync, existsSync, readFileSync, rmSync } from 'fs';
 import { join } from 'path';
 import { Outcome, Stage } from '../../../grant-histories/stage';
+import { expected } from '../../../harness/guarantees/broken';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { poll } from '../../../harness/poll';
-import { expected } from '../../../harness/guarantees/broken';
 import { declareManaging, ManagingProgram } from '../processes/declaration';
 import { installPostgres, Provider } from '../processes/provider';
 

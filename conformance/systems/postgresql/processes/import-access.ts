@@ -2,8 +2,8 @@
 import { ImportingProgram, SOURCE_SECRET } from './declaration';
 import { DENIED, Move, SOURCE } from './importing';
 import { PASSWORD, same, succeeded } from './provider';
-import { KubeObject } from '../../../harness/kubernetes/api';
 import { expected } from '../../../harness/guarantees/broken';
+import { KubeObject } from '../../../harness/kubernetes/api';
 import { Figures } from '../../../harness/record';
 
 const PEOPLE = ['CREATE TABLE people (name text, ssn text)', "INSERT INTO people VALUES ('ann', '1'), ('bob', '2')"];

@@ -3,9 +3,9 @@ import { declareImporting, ImportingProgram, SOURCE_SECRET } from './declaration
 import { ADMIN, failedWith, installPostgres, PASSWORD, PASSWORD_SQL, Provider, same, succeeded } from './provider';
 import { Postgres } from '../../../grant-histories/postgresql';
 import { Outcome, Stage } from '../../../grant-histories/stage';
+import { expected } from '../../../harness/guarantees/broken';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { poll } from '../../../harness/poll';
-import { expected } from '../../../harness/guarantees/broken';
 import { Figures } from '../../../harness/record';
 
 /** More than the buffers between both servers hold, so that a paused copy also stops the dump. */

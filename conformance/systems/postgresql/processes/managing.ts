@@ -3,8 +3,8 @@ import { Size, Testing } from 'cdk8s';
 import { Secret } from 'cdk8s-plus-27';
 import { declareManaging, ManagingProgram, WITHOUT_TRIGGER } from './declaration';
 import { ADMIN, ADMIN_SECRET, failedWith, PASSWORD, PASSWORD_SQL, Provider, same, succeeded } from './provider';
-import { poll } from '../../../harness/poll';
 import { expected } from '../../../harness/guarantees/broken';
+import { poll } from '../../../harness/poll';
 import { Figures } from '../../../harness/record';
 
 const SHOP: ManagingProgram = {

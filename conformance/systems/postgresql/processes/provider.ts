@@ -3,9 +3,9 @@
 import { join } from 'path';
 import { startPostgres, UNPRIVILEGED } from '../../../grant-histories/postgresql';
 import { LOOPBACK, Outcome, run, Stage } from '../../../grant-histories/stage';
+import { expected } from '../../../harness/guarantees/broken';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { condaPrefix } from '../../../harness/local-servers';
-import { expected } from '../../../harness/guarantees/broken';
 
 /** The oldest and the newest version that the library accepts. */
 export const VERSIONS = ['15.18', '18.6'];

@@ -1,7 +1,7 @@
 // CloudNativePG and its cluster in namespaces that deny all connections by default.
+import { onlyGrantedPodsConnect } from '../../../harness/guarantees/stranger';
 import { namespaceOf } from '../../../harness/kubernetes/namespace';
 import { denyByDefault } from '../../../harness/kubernetes/policies';
-import { onlyGrantedPodsConnect } from '../../../harness/guarantees/stranger';
 import { recorder, seconds } from '../../../harness/record';
 import { CLUSTER, DENIED, OPERATOR_NAMESPACE } from '../cloudnative-pg/declaration';
 import { firstBackup } from '../cloudnative-pg/experiments/backups';

@@ -1,6 +1,6 @@
 // Tests runs that follow each other with `after`.
-import { condition } from '../../../harness/kubernetes/status';
 import { expected } from '../../../harness/guarantees/broken';
+import { condition } from '../../../harness/kubernetes/status';
 import { Figures } from '../../../harness/record';
 import { BatchWorld } from '../batch-world';
 import { DAYS, declareBackfill, JOB } from '../declaration';

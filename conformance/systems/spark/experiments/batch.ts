@@ -1,8 +1,8 @@
 // The experiments with one run of a batch job. Each compares the result with the known one, and returns its
 // measurements.
+import { expected } from '../../../harness/guarantees/broken';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { condition } from '../../../harness/kubernetes/status';
-import { expected } from '../../../harness/guarantees/broken';
 import { Figures, secondsSince } from '../../../harness/record';
 import { BatchWorld } from '../batch-world';
 import { RUNS } from '../declaration';

@@ -1,6 +1,6 @@
 // The experiments with a job that is due every minute, and whose runs take longer.
-import { KubeObject } from '../../../harness/kubernetes/api';
 import { expected } from '../../../harness/guarantees/broken';
+import { KubeObject } from '../../../harness/kubernetes/api';
 import { Figures } from '../../../harness/record';
 import { BatchWorld } from '../batch-world';
 import { BatchDeclaration } from '../declaration';

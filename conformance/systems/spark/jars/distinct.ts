@@ -3,8 +3,8 @@ import * as fs from 'fs';
 import * as path from 'path';
 import { declareDistinct, PROCESSOR } from './declaration';
 import { scrape, servesAlerts } from './metrics';
-import { KubeObject } from '../../../harness/kubernetes/api';
 import { expected } from '../../../harness/guarantees/broken';
+import { KubeObject } from '../../../harness/kubernetes/api';
 import { Figures, secondsSince } from '../../../harness/record';
 import { SparkWorld } from '../world';
 

@@ -1,6 +1,6 @@
 // Scrapes a driver as Prometheus does, and compares its metrics with those that the alerts read.
-import { KubeObject } from '../../../harness/kubernetes/api';
 import { expected } from '../../../harness/guarantees/broken';
+import { KubeObject } from '../../../harness/kubernetes/api';
 
 /** Returns the values by the name of their metric. The address is in the annotations of the pod. */
 export async function scrape({ metadata: { annotations = {} }, status }: KubeObject): Promise<Map<string, number>> {

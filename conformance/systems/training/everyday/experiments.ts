@@ -1,9 +1,9 @@
 // The experiments of the suite training-everyday. Each returns its measurements, or throws an error.
 import { ADAPTER, EVALUATION, FABRIC_LABEL, RATES, REPORT, SPOT_LABEL } from './declared';
 import { hasEnded, Jobs } from './jobs';
+import { expected } from '../../../harness/guarantees/broken';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { condition } from '../../../harness/kubernetes/status';
-import { expected } from '../../../harness/guarantees/broken';
 import { Figures, seconds } from '../../../harness/record';
 import { JOB, LOSS, STEPS } from '../declared';
 import { interrupt } from '../experiments';

@@ -2,8 +2,8 @@
 import { Size } from 'cdk8s';
 import { Jobs } from './jobs';
 import { LocalCluster } from '../../../harness/cluster/cluster';
-import { KubeObject } from '../../../harness/kubernetes/api';
 import { expected } from '../../../harness/guarantees/broken';
+import { KubeObject } from '../../../harness/kubernetes/api';
 import { Figures } from '../../../harness/record';
 import { JAX_IMAGE } from '../../../images/jax/recipe';
 import { declare } from '../declared';

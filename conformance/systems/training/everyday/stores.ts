@@ -2,9 +2,9 @@
 import { App, Chart, Duration, Size } from 'cdk8s';
 import { EVALUATION } from './declared';
 import { Jobs } from './jobs';
+import { expected } from '../../../harness/guarantees/broken';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { condition } from '../../../harness/kubernetes/status';
-import { expected } from '../../../harness/guarantees/broken';
 import { Figures, seconds } from '../../../harness/record';
 import { JAX_IMAGE } from '../../../images/jax/recipe';
 import { AT } from '../../../images/trainers';

@@ -1,8 +1,8 @@
 // The experiments with the limits for trainers that hang and for evictions. Each returns its measurements, or throws an
 // error.
 import { hasEnded, Jobs } from './jobs';
-import { KubeObject } from '../../../harness/kubernetes/api';
 import { expected } from '../../../harness/guarantees/broken';
+import { KubeObject } from '../../../harness/kubernetes/api';
 import { Figures, seconds } from '../../../harness/record';
 import { JOB } from '../declared';
 import { PATIENCE_SECONDS, TrainingWorld } from '../world';

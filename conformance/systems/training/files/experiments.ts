@@ -5,11 +5,11 @@ import { join } from 'path';
 import { declareReporter, Reporter } from './declared';
 import { example } from '../../../api/examples';
 import { LocalCluster } from '../../../harness/cluster/cluster';
+import { Broken, expected } from '../../../harness/guarantees/broken';
 import { Api, KubeObject } from '../../../harness/kubernetes/api';
 import { namespaceOf, removeAtOnce } from '../../../harness/kubernetes/namespace';
 import { condition } from '../../../harness/kubernetes/status';
 import { poll } from '../../../harness/poll';
-import { Broken, expected } from '../../../harness/guarantees/broken';
 import { Figures, seconds, secondsSince } from '../../../harness/record';
 
 const PATIENCE_SECONDS = 300;

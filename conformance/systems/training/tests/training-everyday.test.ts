@@ -1,10 +1,10 @@
 // JAX, sweeps, jobs that follow others, schedules, networks and alerts.
 import { LocalCluster } from '../../../harness/cluster/cluster';
-import { KubeObject } from '../../../harness/kubernetes/api';
-import { namespaceOf } from '../../../harness/kubernetes/namespace';
 import { Broken } from '../../../harness/guarantees/broken';
 import { Defect } from '../../../harness/guarantees/defect';
 import { mustFailWith } from '../../../harness/guarantees/must-fail';
+import { KubeObject } from '../../../harness/kubernetes/api';
+import { namespaceOf } from '../../../harness/kubernetes/namespace';
 import { recorder } from '../../../harness/record';
 import { TrainingDeclaration } from '../declared';
 import { alertsFire } from '../everyday/alerts';

@@ -1,10 +1,10 @@
 // Training jobs wait in the queues of Kueue, continue after a preemption, and can be applied again, also by Flux.
 import { LocalCluster } from '../../../harness/cluster/cluster';
 import { FLUX_NAMESPACE } from '../../../harness/cluster/flux';
-import { namespaceOf } from '../../../harness/kubernetes/namespace';
-import { poll } from '../../../harness/poll';
 import { Broken } from '../../../harness/guarantees/broken';
 import { mustFailWith } from '../../../harness/guarantees/must-fail';
+import { namespaceOf } from '../../../harness/kubernetes/namespace';
+import { poll } from '../../../harness/poll';
 import { recorder, seconds } from '../../../harness/record';
 import { InstalledRelease } from '../operators';
 import {

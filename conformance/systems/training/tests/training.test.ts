@@ -1,9 +1,9 @@
 // Training jobs as built-in Jobs reach the same final loss with and without failures.
 import { LocalCluster } from '../../../harness/cluster/cluster';
-import { namespaceOf } from '../../../harness/kubernetes/namespace';
 import { Broken } from '../../../harness/guarantees/broken';
 import { mustFailWith } from '../../../harness/guarantees/must-fail';
 import { Stranger } from '../../../harness/guarantees/stranger';
+import { namespaceOf } from '../../../harness/kubernetes/namespace';
 import { recorder } from '../../../harness/record';
 import { indexLast, nameless } from '../broken';
 import {

@@ -201,8 +201,9 @@ class NodeReader {
   private readKey(node: unknown): string {
     this.countValue();
     if (yaml().isAlias(node)) return this.followAlias(node, (target) => this.readKey(target));
-    if (yaml().isMap(node) || yaml().isSeq(node))
-      {throw new InvalidYamlError('a map or a list as a key', offsetOf(node));}
+    if (yaml().isMap(node) || yaml().isSeq(node)) {
+      throw new InvalidYamlError('a map or a list as a key', offsetOf(node));
+    }
     const name =
       yaml().isScalar(node) && !isPlain(node)
         ? String(scalarValue(node))

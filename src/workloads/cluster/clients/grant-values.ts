@@ -29,7 +29,7 @@ import { Problem, refuse, warn, formatMessage } from '../../../core/guarantees/m
 import { addValidation } from '../../../core/guarantees/validation';
 import { Credentials, DestinationPlan } from '../../../core/plan';
 import { requireChartNamespace } from '../../../core/props/construct';
-import { suggestValidSpelling } from '../../../core/props/hint-code';
+import { stringLiteralCode, suggestValidSpelling } from '../../../core/props/hint-code';
 import { formatValue } from '../../../core/props/values';
 import { contentHash } from '../../../render/builtin/content-hash';
 import { secretRegister } from '../../../render/secret-register';
@@ -276,15 +276,15 @@ function checkOptionsOfSelection<User>(call: CallSite, grant: ClusterGrant<User>
     ['url', 'environment', 'containers', 'caBundle', 'variablePrefix', 'variables', 'unreadableHome'] as const
   ).find((name) => grant[name] !== undefined);
   if (option === undefined) return;
+  const texts = { ...grant.environment, ...(grant.url !== undefined && { [grant.url]: '{url}' }) };
+  const keys = Object.entries(texts).map(([name, text]) => `${name}: ${stringLiteralCode(text)}`);
   refuse({
     ...call,
     problem: `${option} needs the containers of a workload, but the program only selects these pods`,
     change:
-      option === 'url'
-        ? `write secret: { name: 'wiki-env', keys: { ${grant.url}: '{url}' } } instead, and let the pods read that Secret`
-        : option === 'environment'
-          ? "write these as secret: { name: 'wiki-env', keys: { ... } } instead, and let the pods read that Secret"
-          : `remove ${option}`,
+      option === 'url' || option === 'environment'
+        ? `write secret: { name: 'wiki-env', keys: { ${keys.join(', ')} } } instead, and let the pods read that Secret`
+        : `remove ${option}`,
   });
 }
 

@@ -329,8 +329,9 @@ describe('other edits', () => {
 test('each of 300 changed topics has its own line with its own effect', () => {
   const topics = (partitions: number) => ({
     more: ({ events }: Shop) => {
-      for (let i = 0; i < 300; i++)
+      for (let i = 0; i < 300; i++) {
         events.addTopic(`topic-${i}`, { partitions: i === 7 ? 4 - partitions : partitions });
+      }
     },
   });
   const out = report(topics(1), topics(2));

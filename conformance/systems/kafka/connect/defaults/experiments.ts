@@ -14,8 +14,8 @@ import {
 } from './declaration';
 import { LARGE_ID, LAST_UNTOUCHED_ID, Transactions } from './transactions';
 import { runName } from '../../../../../src/systems/flink/identity';
-import { KubeObject } from '../../../../harness/kubernetes/api';
 import { expected } from '../../../../harness/guarantees/broken';
+import { KubeObject } from '../../../../harness/kubernetes/api';
 import { Figures } from '../../../../harness/record';
 import { POSTGRESQL_18_BIN } from '../../../../images/postgresql-18/recipe';
 import { ObservedJob } from '../../../flink/processor';

@@ -1,8 +1,8 @@
 // Maintenance and failures of the three systems, after which the topic must give exactly the table.
 import { BROKERS, CONTROL, COPIED_AGAIN, declare, ENLARGED, WITHOUT_CONTROL } from './declaration';
 import { FailoverWorld } from './world';
-import { KubeObject } from '../../../../harness/kubernetes/api';
 import { expected } from '../../../../harness/guarantees/broken';
+import { KubeObject } from '../../../../harness/kubernetes/api';
 import { Figures } from '../../../../harness/record';
 import { avoiding, kubectl } from '../../../postgresql/cloudnative-pg/scheduling';
 import { CONTAINER } from '../../../postgresql/cloudnative-pg/world';

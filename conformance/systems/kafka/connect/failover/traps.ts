@@ -3,8 +3,8 @@
 import { firing, standbyMissing } from './alerts';
 import { CONTROL, KEPT_FILES } from './declaration';
 import { FailoverWorld } from './world';
-import { KubeObject } from '../../../../harness/kubernetes/api';
 import { expected } from '../../../../harness/guarantees/broken';
+import { KubeObject } from '../../../../harness/kubernetes/api';
 import { Figures } from '../../../../harness/record';
 import { CLUSTER } from '../../../postgresql/cloudnative-pg/declaration';
 import { avoiding } from '../../../postgresql/cloudnative-pg/scheduling';

@@ -1,6 +1,6 @@
 // Evaluates the alerts with the metrics of the real instances.
-import { KubeObject } from '../../../../harness/kubernetes/api';
 import { expected } from '../../../../harness/guarantees/broken';
+import { KubeObject } from '../../../../harness/kubernetes/api';
 import { Figures } from '../../../../harness/record';
 import {
   alertsIn,

@@ -3,9 +3,9 @@
 import { readdirSync } from 'fs';
 import { join } from 'path';
 import { archiveAll, backupFolder, firstBackup } from './backups';
+import { expected } from '../../../../harness/guarantees/broken';
 import { KubeObject } from '../../../../harness/kubernetes/api';
 import { loseObjects } from '../../../../harness/lost-cluster';
-import { expected } from '../../../../harness/guarantees/broken';
 import { Figures, seconds } from '../../../../harness/record';
 import { CLUSTER, DATABASE, Declaration, declare, INSPECTOR } from '../declaration';
 import { API_VERSION, CloudNativePgWorld, HEALING_SECONDS } from '../world';

@@ -1,8 +1,8 @@
 // Failures of the primary while the witness writes.
 import { readFileSync } from 'fs';
+import { expected } from '../../../../harness/guarantees/broken';
 import { KubeObject } from '../../../../harness/kubernetes/api';
 import { containerId } from '../../../../harness/kubernetes/status';
-import { expected } from '../../../../harness/guarantees/broken';
 import { Figures, seconds } from '../../../../harness/record';
 import { PATIENCE_SECONDS } from '../../client';
 import { DATABASE } from '../declaration';

@@ -1,7 +1,7 @@
 // Planned changes while the witness writes.
+import { expected } from '../../../../harness/guarantees/broken';
 import { KubeObject } from '../../../../harness/kubernetes/api';
 import { isReady } from '../../../../harness/kubernetes/status';
-import { expected } from '../../../../harness/guarantees/broken';
 import { Figures } from '../../../../harness/record';
 import { CLUSTER, Declaration } from '../declaration';
 import { kubectl } from '../scheduling';

@@ -2,8 +2,8 @@
 import { clientTrusts, copyKey } from '../../../../certificates/leaked-key';
 import { replaceCa } from '../../../../certificates/replace-ca';
 import { Runbook } from '../../../../certificates/runbook';
-import { poll } from '../../../../harness/poll';
 import { expected } from '../../../../harness/guarantees/broken';
+import { poll } from '../../../../harness/poll';
 import { Figures, secondsSince } from '../../../../harness/record';
 import { CertificateLogin } from '../../certificate-login';
 import { PATIENCE_SECONDS } from '../../client';

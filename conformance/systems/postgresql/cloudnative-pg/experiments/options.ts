@@ -1,10 +1,10 @@
 // Adds `walStorage`, `externalAccess` and `superuserLogin` to a running cluster.
 import { switchOver } from './maintenance';
 import { HOST } from '../../../../harness/cluster/network';
+import { onlyGrantedPodsConnect } from '../../../../harness/guarantees/stranger';
 import { KubeObject } from '../../../../harness/kubernetes/api';
 import { isReady } from '../../../../harness/kubernetes/status';
 import { poll } from '../../../../harness/poll';
-import { onlyGrantedPodsConnect } from '../../../../harness/guarantees/stranger';
 import { Figures } from '../../../../harness/record';
 import { PATIENCE_SECONDS } from '../../client';
 import { CLUSTER, EXPOSED, EXTERNAL, INTERN, WITH_WAL_VOLUME } from '../declaration';

@@ -5,10 +5,10 @@ import { gunzipSync } from 'zlib';
 import { parseAllDocuments } from 'yaml';
 import { archiveAll, firstBackup } from './backups';
 import { roll } from './maintenance';
+import { expected } from '../../../../harness/guarantees/broken';
 import { namespaceOf } from '../../../../harness/kubernetes/namespace';
 import { containerId } from '../../../../harness/kubernetes/status';
 import { installObjectStore } from '../../../../harness/object-store';
-import { expected } from '../../../../harness/guarantees/broken';
 import { Figures } from '../../../../harness/record';
 import { CloudNativePgWorld } from '../world';
 

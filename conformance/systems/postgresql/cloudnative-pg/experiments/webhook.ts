@@ -1,6 +1,6 @@
 // Compares synthesis with the operator's webhook, by dry runs.
-import { KubeObject } from '../../../../harness/kubernetes/api';
 import { expected } from '../../../../harness/guarantees/broken';
+import { KubeObject } from '../../../../harness/kubernetes/api';
 import { Figures } from '../../../../harness/record';
 import { declare, Declaration } from '../declaration';
 import { CloudNativePgWorld } from '../world';

@@ -189,8 +189,8 @@ function backupAlerts(plan: WorkloadPlan, podSelector: string): Alert[] {
   // At a replica site, the instance that reads the other store also archives.
   const onPrimary = pair?.isPrimary === false ? '' : ` and on (pod) cnpg_pg_replication_in_recovery${podSelector} == 0`;
   const lastBackup = `(max(barman_cloud_cloudnative_pg_io_last_available_backup_timestamp${podSelector}) or vector(0))`;
-  // The plugin records only a failure of its command. The operator records all, such as a deleted pod, but its metric is
-  // deprecated, and a replica site lacks it.
+  // The plugin records only a failure of its command. The operator records all, such as a deleted pod, but its metric
+  // is deprecated, and a replica site lacks it.
   const failures =
     '__name__=~"cnpg_collector_last_failed_backup_timestamp|barman_cloud_cloudnative_pg_io_last_failed_backup_timestamp"';
   return [
