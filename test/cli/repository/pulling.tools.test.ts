@@ -241,7 +241,7 @@ describe.each([
     repo.commit();
     deploy(release(`http://${server.host}/charts`, '3.0.0'));
     const { out, exitCode } = repo.check('.', '--pull');
-    expect(out).toMatch(/the chart store 3\.0\.0 can't be pulled from http:[^]*1 change was not judged/);
+    expect(out).toMatch(/^.*1 change was not judged[^]*the chart store 3\.0\.0 can't be pulled from http:/);
     expect([exitCode, repo.check('.', '--pull', '--strict').exitCode]).toEqual([0, 1]);
     expect(repo.survives('--pull').out).toContain("not judged: the chart store 3.0.0 can't be pulled");
   });
@@ -254,7 +254,7 @@ describe.each([
       return repo.check('.', '--pull').out;
     };
     expect(change('2.0.0')).toContain('can be applied');
-    expect(change('>=1.0.0')).toMatch(/minReadySeconds[^]*is a range[^\n]*store-2\.0\.0[^]*1 change was not judged/);
+    expect(change('>=1.0.0')).toMatch(/^.*1 change was not judged[^]*minReadySeconds[^]*is a range[^\n]*store-2\.0\.0/);
     expect(repo.survives('--pull').out).toMatch(/PostgreSQL 17\.1[^]*Pin the version/);
   });
 });
