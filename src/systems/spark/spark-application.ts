@@ -27,7 +27,8 @@ import { StreamRequest } from '../../workloads/stream/stream-request';
  * docs/spark/streaming.md shows how to pass them to Spark.
  *
  * @example
- *  * import { SparkApplication } from 'cdk8s-data';
+ * import { Size } from 'cdk8s';
+ * import { BatchJob, SparkApplication, SparkVersion } from 'cdk8s-data';
  *
  * const application = SparkApplication.jar({
  *   version: SparkVersion.V4_3_0,
