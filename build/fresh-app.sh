@@ -68,5 +68,7 @@ echo 'An install from git has the same files.'
 cp -r node_modules/cdk8s-data "$work/packed"
 echo allow-git=root >> .npmrc # as in the README; npm 12 needs it
 install "git+file://$repo"
+# argparse publishes a file that its own `files` omits, so only some ways of packing it keep that.
+rm -f {"$work/packed",node_modules/cdk8s-data}/node_modules/argparse/CHANGELOG.md
 diff -r "$work/packed" node_modules/cdk8s-data
 readme_program git
