@@ -13,7 +13,7 @@ import { queryObjects } from './render/custom-queries';
 import { databaseResource } from './render/database';
 import { externalServices } from './render/external-service';
 import { monitoringObjects } from './render/monitoring';
-import { clusterLabels, createdSecrets } from './render/names';
+import { clusterLabels, createdSecrets, findPooler } from './render/names';
 import { podConnections, clusterNetworkPolicy } from './render/network-policy';
 import { checkPlan } from './render/plan-check';
 import { checkPoolSizes } from './render/pool-sizes';
@@ -82,7 +82,8 @@ export function cloudNativePgRenderer(path: string, operator: IInstalledOperator
         ...queryObjects(plan),
       ]);
       addValidation(scope, () => warnOfPatchedWalVolume(path, plan, workload.patchedObjects));
-      const [server, pooler] = plan.components;
+      const [server] = plan.components;
+      const pooler = findPooler(plan);
       if (pooler) {
         const check = () => checkPoolSizes(path, { server, pooler, principals: workload.principals });
         addValidation(scope, oncePerSynthesis(check));

@@ -1,6 +1,6 @@
-import { claimSelector, hasPooler, instanceSelector, poolerSelector } from './names';
+import { claimSelector, findPooler, instanceSelector, poolerSelector } from './names';
 import { siteBehindAlert } from './site-delay';
-import { manualPageUrl } from '../../../../core/metrics/alerts';
+import { Alert, manualPageUrl, volumeFillingAlert, withRunbooks } from '../../../../core/metrics/alerts';
 import { AlertPlan, AlertSeverity, WorkloadPlan } from '../../../../core/plan';
 import { maxCronIntervalSeconds } from '../../../../core/props/schedule';
 import { maxBackupAgeSeconds } from '../../../../workloads/cluster/task-alerts';
@@ -24,22 +24,20 @@ const PRIMARY_SITE_ALERTS = [
  */
 const MIN_RANGE_SECONDS = 150;
 
-type Alert = Omit<AlertPlan, 'runbook'>;
-
 /** Returns the alerts of a cluster. */
 export function cloudNativePgAlerts(plan: WorkloadPlan, runbooks = RUNBOOKS): AlertPlan[] {
   const pods = instanceSelector(plan);
   const primaryAlerts = [
     ...instanceAlerts(plan, pods),
-    ...(hasPooler(plan) ? poolerAlerts(poolerSelector(plan)) : []),
-    volumeAlert(claimSelector(plan)),
+    ...(findPooler(plan) ? poolerAlerts(poolerSelector(plan)) : []),
+    volumeFillingAlert('Postgres', claimSelector(plan), 'The server stops when it is full.'),
     ...backupAlerts(plan, pods),
   ];
   const siteAlerts =
     plan.pair?.isPrimary === false
       ? [siteBehindAlert(plan, pods), ...primaryAlerts.filter(({ name }) => !PRIMARY_SITE_ALERTS.includes(name))]
       : primaryAlerts;
-  return siteAlerts.map((alert) => ({ ...alert, runbook: `${runbooks}#${alert.name.toLowerCase()}` }));
+  return withRunbooks(siteAlerts, runbooks);
 }
 
 /**
@@ -169,17 +167,6 @@ function poolerAlerts(podSelector: string): Alert[] {
       summary: 'Clients of {{ $labels.user }} wait {{ $value }} s for a connection to {{ $labels.database }}.',
     },
   ];
-}
-
-function volumeAlert(claims: string): Alert {
-  return {
-    name: 'PostgresVolumeFilling',
-    rule: 'storage/durable',
-    severity: WARNING,
-    expression: `kubelet_volume_stats_available_bytes${claims} / kubelet_volume_stats_capacity_bytes${claims} < 0.15`,
-    forSeconds: 300,
-    summary: 'Less than 15 % of {{ $labels.persistentvolumeclaim }} is free. The server stops when it is full.',
-  };
 }
 
 function backupAlerts(plan: WorkloadPlan, podSelector: string): Alert[] {

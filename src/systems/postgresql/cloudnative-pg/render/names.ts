@@ -1,5 +1,5 @@
 import type * as k8s from '../../../../core/manifests/k8s';
-import { WorkloadPlan } from '../../../../core/plan';
+import { ComponentPlan, WorkloadPlan } from '../../../../core/plan';
 import { POOLER } from '../../identity';
 import { isSuperuser } from '../../roles/superuser';
 
@@ -12,8 +12,8 @@ const ROLE_LABEL = 'cnpg.io/podRole';
 /** The port of the exporter in each pod of PgBouncer. Like that of an instance, it is named `metrics`. */
 export const POOLER_METRICS_PORT = 9127;
 
-export function hasPooler({ components }: WorkloadPlan): boolean {
-  return components.some(({ name }) => name === POOLER);
+export function findPooler({ components }: WorkloadPlan): ComponentPlan | undefined {
+  return components.find(({ name }) => name === POOLER);
 }
 
 /**
@@ -25,7 +25,7 @@ export function clusterLabels({ name }: WorkloadPlan): Record<string, string> {
 
 /** Selects the pods with metrics: the instances and the poolers. */
 export function scrapedPods(plan: WorkloadPlan): k8s.LabelSelector {
-  return hasPooler(plan)
+  return findPooler(plan)
     ? {
         matchExpressions: [{ key: ROLE_LABEL, operator: 'In', values: ['instance', 'pooler'] }],
         matchLabels: clusterLabels(plan),
@@ -52,7 +52,7 @@ export function poolerSelector({ name, namespaceName }: WorkloadPlan): string {
 export function createdSecrets(plan: WorkloadPlan): string[] {
   const { name, principals = [] } = plan;
   const suffixes = ['app', 'ca', 'replication'];
-  if (hasPooler(plan)) suffixes.push('pooler');
+  if (findPooler(plan)) suffixes.push('pooler');
   if (principals.some((one) => isSuperuser(one) && one.passwordSecret === undefined)) suffixes.push('superuser');
   return suffixes.map((suffix) => `${name}-${suffix}`);
 }

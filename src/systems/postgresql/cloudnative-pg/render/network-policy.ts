@@ -1,5 +1,5 @@
 import { METRICS_PORT_NUMBER } from './monitoring';
-import { clusterLabels, hasPooler, POOLER_METRICS_PORT } from './names';
+import { clusterLabels, findPooler, POOLER_METRICS_PORT } from './names';
 import type * as k8s from '../../../../core/manifests/k8s';
 import { lazy } from '../../../../core/manifests/write/lazy';
 import { PrincipalPlan, TaskPlan, WorkloadPlan } from '../../../../core/plan';
@@ -28,7 +28,7 @@ export function clusterNetworkPolicy(
     ports: ports.map((port) => ({ port, protocol: 'TCP' })),
   });
   const clusterPods = pods(clusterLabels(plan));
-  const metricsPorts = [METRICS_PORT_NUMBER, ...(hasPooler(plan) ? [POOLER_METRICS_PORT] : [])];
+  const metricsPorts = [METRICS_PORT_NUMBER, ...(findPooler(plan) ? [POOLER_METRICS_PORT] : [])];
   const admittedTasks = () => [
     SETUP,
     ...(plan.backup?.drill ? [HEARTBEAT] : []),

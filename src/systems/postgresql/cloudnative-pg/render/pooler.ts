@@ -1,4 +1,4 @@
-import { API_VERSION, POOLER_LABEL, POOLER_METRICS_PORT } from './names';
+import { API_VERSION, findPooler, POOLER_LABEL, POOLER_METRICS_PORT } from './names';
 import { poolSizes } from './pool-sizes';
 import { clientTlsMode } from './pooler-settings';
 import { poolerHostRules } from './roles';
@@ -48,7 +48,7 @@ const LIVENESS_PROBE: k8s.Probe = {
  * https://cloudnative-pg.io/docs/1.30/connection_pooling
  */
 export function poolerObjects(path: string, plan: WorkloadPlan, principals: () => PrincipalPlan[]): Manifest[] {
-  const pooler = plan.components.find(({ name }) => name === POOLER);
+  const pooler = findPooler(plan);
   if (!pooler) return [];
   const { pool_mode: poolMode, ...parameters } = pooler.settings!;
   const { pod } = pooler;
