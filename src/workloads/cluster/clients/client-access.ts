@@ -186,13 +186,11 @@ export class ClientAccess<User extends ClientUser> {
   }
 
   /** Admits the pods of a grant. `destinations`: another address of an existing server. */
-  public admitGrantee(grantee: Grantee, user: User, destinations?: ClientPods['destinations']): void {
+  public admitGrantee(grantee: Grantee, user?: User, destinations?: ClientPods['destinations']): void {
     const { namespaceName } = this.locateWorkload(grantee);
     const { inForeignNamespace } = grantee;
-    this.admitClient(
-      { peer: grantee.peer(), namespaceName, name: user.userName, inForeignNamespace, destinations },
-      user,
-    );
+    const name = user?.userName ?? grantee.userName.toLowerCase();
+    this.admitClient({ peer: grantee.peer(), namespaceName, name, inForeignNamespace, destinations }, user);
   }
 
   private portsOf(user?: User): number[] {

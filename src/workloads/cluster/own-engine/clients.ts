@@ -123,13 +123,7 @@ export class OwnEngineClients {
     const suggestPrefix = (prefix: string) => `write { variablePrefix: '${prefix}' }`;
     const grantees = resolveGrantees(call, workload, options.workloads);
     for (const [grantee, containers] of clients.mounts.containersForGrant(grantees, options)) {
-      const { namespaceName } = clients.locateWorkload(grantee);
-      clients.admitClient({
-        peer: grantee.peer(),
-        namespaceName,
-        name: grantee.userName.toLowerCase(),
-        inForeignNamespace: grantee.inForeignNamespace,
-      });
+      clients.admitGrantee(grantee);
       clients.recordWorkload(grantee, undefined);
       for (const container of containers) {
         setGrantVariables({ ...call, cluster, suggestPrefix }, container, variables);
