@@ -1,3 +1,4 @@
+import { MIN_FREE_VOLUME_RATIO } from './thresholds';
 import { Rule } from '../guarantees/rule';
 import { AlertPlan, AlertSeverity } from '../plan';
 
@@ -32,8 +33,8 @@ export function volumeFillingAlert(prefix: string, pvcSelector: string, effect: 
     name: `${prefix}VolumeFilling`,
     rule: Rule.STORAGE_DURABLE.id,
     severity: AlertSeverity.WARNING,
-    expression: `${freeVolumeRatioQuery(pvcSelector)} < 0.15`,
+    expression: `${freeVolumeRatioQuery(pvcSelector)} < ${MIN_FREE_VOLUME_RATIO}`,
     forSeconds: 5 * MINUTE,
-    summary: `Less than 15 % of {{ $labels.persistentvolumeclaim }} is free. ${effect}`,
+    summary: `Less than ${MIN_FREE_VOLUME_RATIO * 100} % of {{ $labels.persistentvolumeclaim }} is free. ${effect}`,
   };
 }

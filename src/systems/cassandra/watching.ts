@@ -19,6 +19,7 @@ import {
 } from './metrics';
 import { Rule } from '../../core/guarantees/rule';
 import { manualPageUrl, withRunbooks } from '../../core/metrics/alerts';
+import { MIN_FREE_CASSANDRA_VOLUME_RATIO } from '../../core/metrics/thresholds';
 import {
   javaAgentOption,
   AgentSetup,
@@ -162,7 +163,7 @@ function alerts(request: PlanRequest, runbooks: string): AlertPlan[] {
       Rule.STORAGE_DURABLE,
       WARNING,
       30,
-      `kubelet_volume_stats_available_bytes${claims} / kubelet_volume_stats_capacity_bytes${claims} < 0.4`,
+      `kubelet_volume_stats_available_bytes${claims} / kubelet_volume_stats_capacity_bytes${claims} < ${MIN_FREE_CASSANDRA_VOLUME_RATIO}`,
       '{{ $labels.persistentvolumeclaim }} has {{ $value | humanizePercentage }} free: compactions need room to rewrite tables',
     ),
     ...withRunbooks([certificateNotRenewedAlert('Cassandra', request, [NODE, MANAGEMENT])], runbooks),

@@ -1,4 +1,5 @@
 import { manualPageUrl } from '../../../core/metrics/alerts';
+import { MIN_FREE_VOLUME_RATIO } from '../../../core/metrics/thresholds';
 import { BROKER } from '../identity';
 import {
   ACTIVE_CONTROLLERS,
@@ -240,7 +241,7 @@ export const ALERTS: readonly AlertDefinition[] = [
     forSeconds: LONGER_THAN_MAINTENANCE,
     summary: 'only {{ $value | humanizePercentage }} of {{ $labels.persistentvolumeclaim }} are free',
     why: "15 %, as in kubernetes-mixin (storage_alerts; without its forecast) and in Strimzi's example rules: time to enlarge the PVC or shorten retention",
-    expression: (cluster) => `${freeSpaceRatio(cluster)} < 0.15`,
+    expression: (cluster) => `${freeSpaceRatio(cluster)} < ${MIN_FREE_VOLUME_RATIO}`,
   },
   {
     name: 'KafkaVolumeFull',

@@ -1,6 +1,7 @@
 import { podPrefix } from './names';
 import { needsReaper, reaperName } from './reaper';
 import { manualPageUrl } from '../../../../core/metrics/alerts';
+import { MIN_FREE_CASSANDRA_VOLUME_RATIO } from '../../../../core/metrics/thresholds';
 import { AlertPlan, AlertSeverity, MonitoringPlan, WorkloadPlan } from '../../../../core/plan';
 import { partName } from '../../../../render/builtin/names';
 import { BACKUP_AGE } from '../../identity';
@@ -78,7 +79,7 @@ function alertOverrides(plan: WorkloadPlan, runbooks: string): Record<string, Pa
       },
     }),
     CassandraVolumeFilling: {
-      expression: `kubelet_volume_stats_available_bytes${claims} / kubelet_volume_stats_capacity_bytes${claims} < 0.4`,
+      expression: `kubelet_volume_stats_available_bytes${claims} / kubelet_volume_stats_capacity_bytes${claims} < ${MIN_FREE_CASSANDRA_VOLUME_RATIO}`,
     },
     // These don't read the members' metrics.
     CassandraCertificateNotRenewed: {},
