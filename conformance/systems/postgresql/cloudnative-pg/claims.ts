@@ -358,7 +358,7 @@ export const CLOUDNATIVE_PG_CLAIMS: readonly Claim[] = [
     [],
     'a client logs in with the variables of `environment`, and with its own reference to `$(PGPASSWORD)`',
   ),
-  pooler('no-alert', DERIVED, [], 'with the real metrics, no alert fires for an idle pooler and a good backup'),
+  pooler('no-alert', DERIVED, [], 'in Prometheus, no alert fires for an idle pooler and a good backup'),
   pooler(
     'busy',
     DERIVED,
@@ -366,6 +366,7 @@ export const CLOUDNATIVE_PG_CLAIMS: readonly Claim[] = [
     'three users with 20 long transactions each wait for their own pools, which an alert names; other users log in directly and through the pooler',
   ),
   pooler('failed-backup', DERIVED, [], 'a failed backup alerts within 15 minutes, until the next one is completed'),
+  pooler('refused-backup', DERIVED, [], 'so does a backup that the plugin fails, because the store refuses it'),
   pooler(
     'oversized',
     DERIVED,

@@ -80,6 +80,7 @@ export const CLOUDNATIVE_PG_SUITES: readonly Suite[] = [
     about: 'migrations bypass a transaction pooler, its pools fit the server, and it alerts, as does a failed backup',
     declared: () => [POOLED, OVERSIZED].flatMap(declare),
     alerts: true,
+    prometheus: true,
   },
   {
     ...COMMON,

@@ -1,9 +1,14 @@
 // A pooler in transaction mode: its migrations, its pools and its alerts.
+import { chmodSync, statSync } from 'fs';
+import { join } from 'path';
 import { setTimeout as sleep } from 'timers/promises';
 import { rulesOf, scraped } from './alerts';
+import { backupFolder } from './backups';
 import { expected } from '../../../../harness/guarantees/broken';
 import { condition } from '../../../../harness/kubernetes/status';
+import { poll } from '../../../../harness/poll';
 import { Figures } from '../../../../harness/record';
+import { Prometheus } from '../../../../harness/watching/prometheus';
 import { Firing, onlyAlerts, summaryOf, tryAlerts } from '../../../../harness/watching/promtool';
 import { lasting, Sample, valuesOf } from '../../../../harness/watching/scraped';
 import { PSQL } from '../../witness';
@@ -13,7 +18,13 @@ import { API_VERSION, CloudNativePgWorld, HEALING_SECONDS } from '../world';
 
 /** Together they are more than the server's 50 connections. */
 const SESSIONS_PER_USER = 20;
+const PLUGIN_METRICS = 'barman_cloud_cloudnative_pg_io';
 const WAIT = 'cnpg_pgbouncer_pools_maxwait';
+
+export interface Watched {
+  readonly world: CloudNativePgWorld;
+  readonly prometheus: Prometheus;
+}
 
 const ask = async (world: CloudNativePgWorld, sql: string) => world.sql(await world.primary(), sql);
 
@@ -67,22 +78,37 @@ async function scrapeUntil(world: CloudNativePgWorld, what: string, holds: (seen
   return seen;
 }
 
-/** Evaluates the alerts of the pooler and for a failed backup, as if the samples lasted for 15 minutes. */
-function expectAlerts(world: CloudNativePgWorld, seen: Sample[], firing: Firing[]): Promise<Figures> {
-  const rules = onlyAlerts(rulesOf(world), (name) => /Pooler|BackupFailed/.test(name));
+/**
+ * Waits until Prometheus has these alerts of the pooler and for a failed backup, and no other of them. It waits only
+ * seconds, so promtool also evaluates them as if the samples lasted for 15 minutes.
+ */
+async function expectAlerts({ world, prometheus }: Watched, seen: Sample[], firing: Firing[]): Promise<Figures> {
+  const isTested = (name: string) => /Pooler|BackupFailed/.test(name);
+  const wanted = firing.map(({ alert, labels }) => `${alert} ${labels?.user} firing`).sort();
+  const hasThem = async () => {
+    const rules = (await prometheus.rules()).filter(({ name }) => isTested(name));
+    const active = rules.flatMap(({ name, alerts }) =>
+      alerts.map(({ labels, state }) => `${name} ${labels.user} ${state}`),
+    );
+    expected(active.sort().join() === wanted.join(), `Prometheus has [${active}]`);
+    return rules.every(({ health }) => health === 'ok');
+  };
+  await poll(`Prometheus has [${wanted}]`, hasThem, { seconds: HEALING_SECONDS / 10 });
+  const rules = onlyAlerts(rulesOf(world), isTested);
   return tryAlerts([rules, [{ what: 'the samples last', series: lasting(seen), at: '15m', firing }]]);
 }
 
 const fires = (world: CloudNativePgWorld, alert: string) => ({ alert, summary: summaryOf(rulesOf(world), alert) });
 const hasBackup = (seen: Sample[]) =>
-  valuesOf(seen, 'barman_cloud_cloudnative_pg_io_last_available_backup_timestamp').some((age) => age > -3600);
+  valuesOf(seen, `${PLUGIN_METRICS}_last_available_backup_timestamp`).some((age) => age > -3600);
 
-export async function noAlert(world: CloudNativePgWorld): Promise<Figures> {
-  return expectAlerts(world, await scrapeUntil(world, 'the metrics show the backup', hasBackup), []);
+export async function noAlert(watched: Watched): Promise<Figures> {
+  return expectAlerts(watched, await scrapeUntil(watched.world, 'the metrics show the backup', hasBackup), []);
 }
 
 /** The busy users wait for their own pools, and the alert names them. Others still log in, in both ways. */
-export function busyUsers(world: CloudNativePgWorld): Promise<Figures> {
+export function busyUsers(watched: Watched): Promise<Figures> {
+  const { world } = watched;
   return whileBusy(world, async () => {
     const waitOf = (seen: Sample[], user: string) =>
       Math.max(
@@ -99,7 +125,7 @@ export function busyUsers(world: CloudNativePgWorld): Promise<Figures> {
       labels: { database: DATABASE, user },
       summary: `Clients of ${user} wait ${waitOf(seen, user)} s for a connection to ${DATABASE}.`,
     }));
-    await expectAlerts(world, seen, firing);
+    await expectAlerts(watched, seen, firing);
     return {
       connections: Number(await ask(world, "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'PgSleep'")),
     };
@@ -116,32 +142,44 @@ export async function oversizedPools(world: CloudNativePgWorld): Promise<Figures
   });
 }
 
-/** The operator fails a backup that names no installed plugin. The alert ends with the next good backup. */
-export async function failedBackup(world: CloudNativePgWorld): Promise<Figures> {
-  const spec = { cluster: { name: CLUSTER }, method: 'plugin', pluginConfiguration: { name: 'missing.example.com' } };
-  await world.api.apply({
-    apiVersion: API_VERSION,
-    kind: 'Backup',
-    metadata: { name: 'broken', namespace: world.namespace },
-    spec,
-  });
-  const newest = (seen: Sample[], kind: string) =>
-    Math.max(
-      ...seen.filter(({ metric }) => metric.endsWith(`last_${kind}_backup_timestamp`)).map(({ value }) => value),
-    );
-  const hasFailed = (seen: Sample[]) => newest(seen, 'failed') > newest(seen, 'available');
-  await expectAlerts(world, await scrapeUntil(world, 'the metrics show the failure', hasFailed), [
-    fires(world, 'PostgresBackupFailed'),
-  ]);
-  await world.backUp('mended');
-  return expectAlerts(
-    world,
-    await scrapeUntil(world, 'the metrics show the next backup', (seen) => !hasFailed(seen)),
-    [],
-  );
+function startBackup({ api, namespace }: CloudNativePgWorld, name: string, plugin: string): Promise<unknown> {
+  const spec = { cluster: { name: CLUSTER }, method: 'plugin', pluginConfiguration: { name: plugin } };
+  return api.apply({ apiVersion: API_VERSION, kind: 'Backup', metadata: { name, namespace }, spec });
 }
 
-export async function poolerDown(world: CloudNativePgWorld): Promise<Figures> {
+/** Expects the alert as soon as the metric of `reporter` shows a failure, and its end with the next good backup. */
+async function alertsUntilMended(watched: Watched, reporter: string, mend = () => {}): Promise<Figures> {
+  const { world } = watched;
+  const hasFailed = (seen: Sample[]) =>
+    Math.max(...valuesOf(seen, `${reporter}_last_failed_backup_timestamp`)) >
+    Math.max(...valuesOf(seen, `${PLUGIN_METRICS}_last_available_backup_timestamp`));
+  try {
+    const seen = await scrapeUntil(world, 'the metrics show the failure', hasFailed);
+    await expectAlerts(watched, seen, [fires(world, 'PostgresBackupFailed')]);
+  } finally {
+    mend();
+  }
+  await world.backUp(`mended-${reporter.split('_')[0]}`);
+  return expectAlerts(watched, await scrapeUntil(world, 'the metrics show the backup', (all) => !hasFailed(all)), []);
+}
+
+/** The operator fails a backup that names no installed plugin. */
+export async function failedBackup(watched: Watched): Promise<Figures> {
+  await startBackup(watched.world, 'broken', 'missing.example.com');
+  return alertsUntilMended(watched, 'cnpg_collector');
+}
+
+/** The plugin fails a backup, because the store can't write to the folder of base backups. */
+export async function refusedBackup(watched: Watched): Promise<Figures> {
+  const folder = join(backupFolder(watched.world), 'base');
+  const { mode } = statSync(folder);
+  chmodSync(folder, 0o555);
+  await startBackup(watched.world, 'refused', 'barman-cloud.cloudnative-pg.io');
+  return alertsUntilMended(watched, PLUGIN_METRICS, () => chmodSync(folder, mode));
+}
+
+export async function poolerDown(watched: Watched): Promise<Figures> {
+  const { world } = watched;
   await world.api.delete(world.objects().find(({ kind }) => kind === 'Pooler')!);
   await world.api.until(
     'the poolers are gone',
@@ -149,5 +187,5 @@ export async function poolerDown(world: CloudNativePgWorld): Promise<Figures> {
     (pods) => pods.length === 0,
     HEALING_SECONDS,
   );
-  return expectAlerts(world, await scraped(world), [fires(world, 'PostgresPoolerDown')]);
+  return expectAlerts(watched, await scraped(world), [fires(world, 'PostgresPoolerDown')]);
 }
