@@ -10,6 +10,8 @@ export const EXISTING_CLAIMS: readonly Claim[] = [
       'clients are applied in a namespace that denies egress, for a server with TLS on another port that refuses `ACL` and `CONFIG`',
     'valkey-logins':
       'redis-py logs in with its variables and with its URL: with a password alone, and with a user name from the Secret. No other key of the Secret is in its pod',
+    'any-server':
+      'the same server is a `DataServer`: redis-py logs in with the variables of `environment`, and with a URL that a Job in the image of bash has written',
     'valkey-public-roots':
       "the server's CA is among the public roots of the script image: redis-py and ioredis verify it with the copy, and refuse it without",
     'valkey-egress': 'a client whose `addresses` name another range does not reach the server',

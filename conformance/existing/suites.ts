@@ -26,7 +26,7 @@ export const EXISTING_SUITES: readonly Suite[] = [
     {
       declared: declareValkeyClients,
       // The selected pods and the clients in another namespace also have grants on a declared PostgreSQL.
-      images: [VALKEY, HAPROXY, PUBLIC_ROOTS, WEB, MAILER, POSTGRESQL],
+      images: [VALKEY, HAPROXY, BASH, PUBLIC_ROOTS, WEB, MAILER, POSTGRESQL],
     },
   ),
   suite(

@@ -6,6 +6,7 @@ import {
   askForeignApplication,
   Clients,
   clientsOf,
+  connectToAnyServer,
   install,
   logIn,
   rotatePassword,
@@ -34,6 +35,7 @@ afterAll(async () => {
 
 test('redis-py logs in with a password alone, and with a name from the Secret', () =>
   record('valkey-logins', () => logIn(world)));
+test('redis-py logs in with the grant of a DataServer', () => record('any-server', () => connectToAnyServer(world)));
 test('redis-py and ioredis verify a server with the public roots', () =>
   record('valkey-public-roots', () => verifyWithPublicRoots(world)));
 test('a client reaches only the declared addresses', () => record('valkey-egress', () => stayWithinAddresses(world)));

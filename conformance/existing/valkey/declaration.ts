@@ -9,6 +9,7 @@ import { PUBLIC_ROOTS_IMAGE } from '../../images/public-roots/recipe';
 import { MAILER_IMAGE, WEB_IMAGE } from '../../images/shop/recipe';
 import { idle } from '../../shop/options/declaration';
 import {
+  DataServer,
   Platform,
   PodSecurity,
   PostgresCluster,
@@ -114,6 +115,24 @@ export function declare({ ca, address }: Server = PLACEHOLDERS): KubeObject[] {
   roots.grantFullAccess(client('mailer', MAILER_IMAGE), {
     url: 'REDIS_URL',
     caBundle: { variable: 'NODE_EXTRA_CA_CERTS' },
+  });
+
+  const any = DataServer.existing(chart, 'any', {
+    ...server,
+    system: 'other',
+    login,
+    ca: ServerCa.fromPem(ca),
+    addresses: [`${address}/32`],
+  });
+  any.grantConnect(client('generic'), {
+    environment: {
+      REDIS_URL: 'rediss://{encodedUsername}:{encodedPassword}@{host}:{port}?ssl_ca_certs={caFile}',
+      VALKEY_HOST: '{host}',
+      VALKEY_PORT: '{port}',
+      VALKEY_USERNAME: '{username}',
+      VALKEY_PASSWORD: '{password}',
+      VALKEY_CA_FILE: '{caFile}',
+    },
   });
 
   const elsewhere = ValkeyCluster.existing(chart, 'elsewhere', {

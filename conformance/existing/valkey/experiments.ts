@@ -71,6 +71,12 @@ export async function logIn(world: World): Promise<Figures> {
   return { clients: 3 };
 }
 
+export async function connectToAnyServer(world: World): Promise<Figures> {
+  await world.ready('generic');
+  await expectLogin(world, 'generic', `${REPORTER.name} reads`);
+  return { clients: 1 };
+}
+
 export async function verifyWithPublicRoots(world: World): Promise<Figures> {
   await expectLogin(world, 'public', 'default writes');
   const answer = await world.run('mailer', 'node', '-e', IOREDIS);

@@ -62,13 +62,15 @@ export function connection(login: ClientLogin, dialect: UrlDialect): Connection 
 }
 
 /** Refuses a grant whose `database` reaches no client, which would then use the database 0. */
-export function checkDatabaseIsUsed(path: string, { database = 0, url, secret }: ValkeyConnectOptions): void {
-  const isInSecret = Object.values(secret?.keys ?? {}).some((text) => /\{(url|database)\}/.test(text));
-  if (database === 0 || url !== undefined || isInSecret) return;
+export function checkDatabaseIsUsed(path: string, options: ValkeyConnectOptions): void {
+  const { database = 0, url, secret, environment = {} } = options;
+  const texts = [...Object.values(secret?.keys ?? {}), ...Object.values(environment)];
+  if (database === 0 || url !== undefined || texts.some((text) => /\{(url|database)\}/.test(text))) return;
   refuse({
     path,
     what: 'database',
-    problem: 'only a URL or a Secret of the grant has the number, so the client would use the database 0',
+    problem:
+      'only url, environment and secret of the grant can have the number, so the client would use the database 0',
     change: "write url: 'REDIS_URL' in the grant, or remove database and select it in the client",
   });
 }

@@ -345,7 +345,12 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
         change: "use a grant or admit() of the system's construct, such as KafkaCluster or PostgresCluster",
       });
     }
-    this.ownEngineClients ??= new OwnEngineClients(this, this.ownEngine, (protocol) => this._manageUsers(protocol));
+    this.ownEngineClients ??= new OwnEngineClients(
+      this,
+      this.ownEngine,
+      (protocol) => this._manageUsers(protocol),
+      (name, produce) => this._addTask(name, produce),
+    );
     return this.ownEngineClients;
   }
 

@@ -8,6 +8,8 @@ export { DataStorage } from './data-storage';
 export type { PersistentStorageOptions } from './data-storage';
 export type { DatabaseFacts, TopicFacts, UserFacts } from './declared-contents';
 export * from './drill-options';
+export * from './existing/data-server';
+export * from './existing/data-server-options';
 export * from './existing/existing-props';
 export { ServerCa } from './existing/server-ca';
 export * from './own-engine';

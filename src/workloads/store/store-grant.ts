@@ -24,6 +24,7 @@ import { recordGrantCa, addCaBundle } from '../cluster/clients/ca-bundle';
 import {
   recordGrantedVariables,
   resolveGrantVariables,
+  setEnvironment,
   setMissingVariables,
 } from '../cluster/clients/client-variables';
 import { chooseContainers } from '../grantees/containers';
@@ -119,6 +120,7 @@ export function grantStore(
       });
       storeGrantsOf(container).stores.push(store);
     }
+    setStoreEnvironment(call, containers, store, keys, options);
     if (store.ca) {
       recordGrantCa(grantee, { secretName: '', trustSecretName: store.ca.secretName, trustKey: store.ca.key });
     }
@@ -136,6 +138,40 @@ export function grantStore(
     };
     recordBucket(grantee, { store, writes, grant });
   }
+}
+
+/** The placeholders of a store's keys, and the variables that have them. */
+const KEY_PLACEHOLDERS = { accessKeyId: 'AWS_ACCESS_KEY_ID', secretAccessKey: 'AWS_SECRET_ACCESS_KEY' };
+
+/** Sets the variables of the option `environment`. Each placeholder exists only if the store has its value. */
+function setStoreEnvironment(
+  call: CallSite,
+  containers: GranteeContainer[],
+  store: ObjectStoreRequest,
+  keys: Record<string, GrantedValue>,
+  { environment }: StoreGrantOptions,
+): void {
+  const sdk = clientVariables(store);
+  const ofKeys = Object.entries(store.keys ? KEY_PLACEHOLDERS : {});
+  const values = withoutUndefined({
+    bucket: store.bucket,
+    path: store.path ?? '',
+    url: storeUrl(store),
+    region: store.region ?? sdk.AWS_REGION,
+    endpoint: store.endpoint ?? sdk.AZURE_STORAGE_ACCOUNT_URL,
+    caFile: sdk.AWS_CA_BUNDLE,
+    ...Object.fromEntries(ofKeys.map(([name]) => [name, `{${name}}`])),
+  });
+  setEnvironment(call, containers, environment, values, (text, variable) => {
+    const [name, source] = ofKeys.find(([one]) => text.includes(`{${one}}`)) ?? [];
+    if (source === undefined) return text;
+    if (text === `{${name}}`) return keys[source];
+    return refuse({
+      ...call,
+      problem: `{${name}} can only be the whole value of a variable, because it stays in its Secret`,
+      change: `write environment: { ${variable}: '{${name}}' }`,
+    });
+  });
 }
 
 /**

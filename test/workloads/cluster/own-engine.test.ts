@@ -497,6 +497,38 @@ describe('a client with a password', () => {
   });
 });
 
+describe('the option environment', () => {
+  const granted = (cluster: DataCluster, environment: Record<string, string>) => {
+    cluster.admitClient(web(cluster), { environment });
+    return variablesOf(clientPodOf(cluster).containers[0]);
+  };
+
+  test('has the password from its Secret, and a URL with it from a Job', () => {
+    const cluster = logWithUsers();
+    expect(granted(cluster, { PASS: '{password}', DSN: '{username}:{password}@{host}:{port}' })).toMatchObject({
+      PASS: passwordOf('web'),
+      DSN: { secretKeyRef: { name: 'journal-web-url' } },
+    });
+    expect(JSON.stringify(manifestsOf(cluster))).toContain(
+      'journal-web-password =web:{password}@journal.shop.svc:7000;',
+    );
+    expect(jobOf(cluster, 'secrets').spec.template.spec.containers[0].image).toMatch(/library\/bash:/);
+  });
+
+  test('has the files of a certificate, and no password', () => {
+    expect(granted(log(), { KEY: '{keyFile}' }).KEY).toBe('/etc/log/journal/user/tls.key');
+    expect(() => granted(log(), { PASS: '{password}' })).toThrow('{host}, {port}, {caFile}, {certFile}, {keyFile}');
+  });
+
+  test('has the address for a client without a user', () => {
+    const cluster = log(accepting(Rule.SECURITY_ENCRYPTED, Rule.SECURITY_AUTHENTICATED), () => ({
+      tlsPath: undefined,
+      credentials: Credentials.NONE,
+    }));
+    expect(granted(cluster, { ADDRESS: '{host}:{port}' }).ADDRESS).toBe('journal.shop.svc:7000');
+  });
+});
+
 describe('a client', () => {
   const names = ({ clients }: EngineRequest) => clients.map(({ userName }) => userName).join();
 

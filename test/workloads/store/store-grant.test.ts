@@ -43,6 +43,33 @@ function manifestWeb(scope: Construct, spec: object): ApiObject {
   });
 }
 
+describe('environment', () => {
+  function granted(store: ObjectStore, environment: Record<string, string>): Record<string, unknown> {
+    const chart = newChart();
+    store.grantReadWrite(newWeb(chart), { environment });
+    return variablesOf(chart);
+  }
+
+  test("gives the store's values and keys the application's names", () => {
+    const environment = { S3: '{endpoint}/{bucket}', ZONE: '{region}', ID: '{accessKeyId}', KEY: '{secretAccessKey}' };
+    const variables = granted(ObjectStore.s3Compatible(MINIO), environment);
+    expect(variables).toMatchObject({ S3: 'https://minio.storage.svc:9000/uploads', ZONE: 'us-east-1' });
+    expect([variables.ID, variables.KEY]).toMatchObject([variables.AWS_ACCESS_KEY_ID, variables.AWS_SECRET_ACCESS_KEY]);
+    expect(variables.KEY).toMatchObject({ name: 'minio-keys' });
+  });
+
+  test('refuses a key within a text', () => {
+    expect(() => granted(ObjectStore.s3Compatible(MINIO), { KEY: 'a:{secretAccessKey}' })).toThrow(
+      "environment: { KEY: '{secretAccessKey}' }",
+    );
+  });
+
+  test.each(['{accessKeyId}', '{endpoint}', '{password}'])('refuses %s, which a store with a role lacks', (text) => {
+    const store = ObjectStore.s3({ bucket: 'uploads', region: 'eu-central-1' });
+    expect(() => granted(store, { VALUE: text })).toThrow('one of {bucket}, {path}, {url}, {region}');
+  });
+});
+
 describe('endpointOnlyForS3', () => {
   const ONLY_S3 = { endpointOnlyForS3: true };
 

@@ -5,6 +5,11 @@ import { plainScriptText } from '../script-text';
 /** The client for the Kubernetes API in images with bash and openssl. */
 export const OPENSSL_API_SCRIPT: FilePlan = { name: 'openssl-api.sh', content: plainScriptText('openssl-api.sh') };
 
+/** Returns a file of a task for the library's image of bash, which has no openssl. */
+export function withSslClient(file: FilePlan): FilePlan {
+  return file === OPENSSL_API_SCRIPT ? { ...file, content: file.content + plainScriptText('ssl-client.sh') } : file;
+}
+
 /** The additions to a task whose Job deletes the Jobs of other declarations. scripts/replace-jobs.sh has the reason. */
 interface JobReplacement {
   readonly environment: Record<string, string>;
@@ -42,8 +47,6 @@ export function jobReplacementStep(
   job: string,
 ): JobReplacement & Pick<TaskPlan, 'initCommand' | 'exclusive'> {
   const { files, ...replacement } = jobReplacement(plan, job);
-  const withSslClient = (file: FilePlan) =>
-    file === OPENSSL_API_SCRIPT ? { ...file, content: file.content + plainScriptText('ssl-client.sh') } : file;
   return {
     ...replacement,
     files: files.map(withSslClient),

@@ -21,7 +21,7 @@ import { CallSite } from '../../grantees/grantees';
 import { changePodTemplates } from '../../grantees/pod-templates';
 
 /** The user ID of the init containers. The CA files are readable for all users. */
-const NOBODY_UID = 65534;
+export const NOBODY_UID = 65534;
 
 interface Bundle {
   /** The CA certificates of all grants of the workload, by `<Secret>/<key>`. */

@@ -1,4 +1,5 @@
 import { IConstruct } from 'constructs';
+import { ConnectionValues, fillPlaceholders } from './connection-secrets';
 import { ClientSecrets, secretKeyOfFile, SECRET_USERNAME } from './credentials';
 import { refuse } from '../../../core/guarantees/message';
 import { memoize } from '../../../core/manifests/lookups';
@@ -136,6 +137,24 @@ export function setNamedVariable(
   }
   namedVariables(container).set(name, text);
   container.setVariables({ [name]: value });
+}
+
+/**
+ * Sets the variables of a grant's option `environment`.
+ * @param toValue gets each text in which all placeholders but those of credentials are replaced
+ */
+export function setEnvironment(
+  call: CallSite,
+  containers: GranteeContainer[],
+  environment: Record<string, string> = {},
+  values: ConnectionValues = {},
+  toValue: (text: string, name: string) => GrantedValue = (text) => text,
+): void {
+  for (const [name, template] of Object.entries(environment)) {
+    checkVariableName(call, 'environment variable', name, "environment: { DB_HOST: '{host}' }");
+    const value = toValue(fillPlaceholders(call, 'environment', name, template, values), name);
+    for (const container of containers) setNamedVariable(call, container, name, value);
+  }
 }
 
 /** Checks an option that names a variable. */

@@ -1,3 +1,4 @@
+import { NOBODY_UID } from './ca-bundle';
 import { SECRET_USERNAME, UserCredentials } from './credentials';
 import { GrantSecretOptions } from './grant-options';
 import { ClientUser } from './protocol';
@@ -6,7 +7,7 @@ import { Credentials, FilePlan, TaskPlan, TaskKind, WorkloadPlan } from '../../.
 import { MIB } from '../../../core/props/bytes';
 import { isObjectName, isSecretKey } from '../../../core/props/object-name';
 import { formatValue } from '../../../core/props/values';
-import { OPENSSL_API_SCRIPT, jobReplacement } from '../../../render/builtin/tasks/replace-jobs';
+import { OPENSSL_API_SCRIPT, jobReplacement, withSslClient } from '../../../render/builtin/tasks/replace-jobs';
 import { SecretOwner, withSecretOwner } from '../../../render/builtin/tasks/secret-owner';
 import { CallSite } from '../../grantees/grantees';
 import { sharedScriptText } from '../scripts';
@@ -105,6 +106,12 @@ export class ConnectionSecrets {
       exclusive: true,
       deniesIngress: true,
     });
+  }
+
+  /** Returns the same task in the library's image of bash, for a system without an image of its own. */
+  public asScriptTask(plan: WorkloadPlan): TaskPlan {
+    const task = this.asTask(plan, plan.scriptImage!, NOBODY_UID);
+    return { ...task, files: task.files.map(withSslClient) };
   }
 
   /**
@@ -218,19 +225,19 @@ function warnOfDollarPassword(call: CallSite, key: string, text: string): void {
 }
 
 function resolvePlaceholder(call: CallSite, option: string, name: string, values: ConnectionValues): string {
-  const placeholder = `{${name}}`;
-  if (hasPassword(placeholder)) return placeholder;
-  if (Object.hasOwn(values, name)) return values[name];
-  if (name === 'encodedUsername') return encodedUsername(values.username);
-  const placeholders = [
-    ...Object.keys(values).map((other) => `{${other}}`),
-    PASSWORD_PLACEHOLDER,
-    ENCODED_PASSWORD_PLACEHOLDER,
-    '{encodedUsername}',
-  ];
+  const all: ConnectionValues = {
+    ...values,
+    ...('username' in values && {
+      password: PASSWORD_PLACEHOLDER,
+      encodedPassword: ENCODED_PASSWORD_PLACEHOLDER,
+      encodedUsername: encodedUsername(values.username),
+    }),
+  };
+  if (Object.hasOwn(all, name)) return all[name];
+  const placeholders = Object.keys(all).map((other) => `{${other}}`);
   return refuse({
     ...call,
-    got: `the placeholder ${placeholder} in ${option}`,
+    got: `the placeholder {${name}} in ${option}`,
     expected: `one of ${placeholders.join(', ')}`,
     change: 'use one of them',
   });

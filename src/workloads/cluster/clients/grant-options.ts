@@ -39,6 +39,13 @@ export interface GrantOptions {
    */
   readonly workloads?: string[];
   /**
+   * Further variables, with placeholders: `{ DB_HOST: '{host}', DB_PASSWORD: '{password}' }`. docs/grants.md lists those
+   * of each system. They replace variables of these names, and get no prefix. A value with a password comes from a
+   * Secret.
+   * @default - none
+   */
+  readonly environment?: Record<string, string>;
+  /**
    * One file with the CA certificates of all grants of the workload, for runtimes that take only one.
    * @default - each grant has its own file, `trust/ca.crt`
    */
@@ -72,12 +79,6 @@ export interface GrantSecretOptions {
  * Options of the grants of systems whose users have passwords.
  */
 export interface PasswordGrantOptions extends GrantOptions {
-  /**
-   * Further variables, with the placeholders of `secret.keys`: `{ DB_HOST: '{host}', DB_PASSWORD: '{password}' }`. They
-   * replace variables of these names, and get no prefix. A value with a password comes from a Secret.
-   * @default - none
-   */
-  readonly environment?: Record<string, string>;
   /**
    * A Secret that a Job of the cluster writes, so no password is in the manifests. It follows a changed password at the
    * next run of that Job.

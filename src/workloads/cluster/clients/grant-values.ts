@@ -8,6 +8,7 @@ import {
   ClientVariables,
   recordGrantedVariables,
   resolveGrantVariables,
+  setEnvironment,
   setNamedVariable,
   setGrantVariables,
   setMissingVariables,
@@ -15,7 +16,6 @@ import {
 import {
   ConnectionSecrets,
   ConnectionValues,
-  fillPlaceholders,
   hasCredentials,
   hasPassword,
   resolveSecretKeys,
@@ -179,9 +179,7 @@ export class GrantValues<User extends ClientUser> {
       const url = this.urlValue(call, grantee, user, connection.urlKey, connection.values.url);
       for (const container of containers) setNamedVariable(call, container, grant.url, url);
     }
-    for (const [name, template] of Object.entries(grant.environment ?? {})) {
-      checkVariableName(call, 'environment variable', name, "environment: { DB_HOST: '{host}' }");
-      const text = fillPlaceholders(call, 'environment', name, template, connection.values);
+    setEnvironment(call, containers, grant.environment, connection.values, (text, name) => {
       if (hasPassword(text) && user._credentials.kind === Credentials.NONE) {
         refuse({
           ...call,
@@ -189,12 +187,10 @@ export class GrantValues<User extends ClientUser> {
           change: `give the cluster or the user a login, or remove ${name} from environment`,
         });
       }
-      const value =
-        text === PASSWORD_PLACEHOLDER
-          ? { secretName: secrets.secretName, key: secretKeyOfFile(secrets, user._credentials.password) }
-          : this.textValue(call, grantee, user, text);
-      for (const container of containers) setNamedVariable(call, container, name, value);
-    }
+      return text === PASSWORD_PLACEHOLDER
+        ? { secretName: secrets.secretName, key: secretKeyOfFile(secrets, user._credentials.password) }
+        : this.textValue(call, grantee, user, text);
+    });
     if (grant.secret !== undefined) {
       const caFile = resolveCaFile(call, grant.secret);
       const { values } = caFile === undefined ? connection : grant.connection!(user, caFile, ends);

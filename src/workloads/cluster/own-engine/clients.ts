@@ -7,22 +7,23 @@ import { Credentials } from '../../../core/plan';
 import { resolveGrantees } from '../../grantees/grantees';
 import { ClientTarget } from '../clients/client-access';
 import {
-  ClientVariables,
   recordGrantedVariables,
   resolveGrantVariables,
+  setEnvironment,
   setGrantVariables,
 } from '../clients/client-variables';
-import { checkUserName, ClusterUsers } from '../clients/cluster-users';
-import { PUBLIC_CERTIFICATE, STANDARD_KEYS } from '../clients/credentials';
+import { checkUserName, ClusterUsers, UsersContext } from '../clients/cluster-users';
+import { ConnectionValues, SECRETS_TASK } from '../clients/connection-secrets';
+import { PUBLIC_CERTIFICATE } from '../clients/credentials';
+import { formatUserNameOption, genericConnection, USER_NAME_ORIGIN } from '../clients/generic-connection';
 import { AdmitClientOptions, AdmitPodsOptions } from '../clients/grant-options';
+import { Connection } from '../clients/grant-values';
 import { ClientProtocol, ClientUser } from '../clients/protocol';
 import { encryptedHosts, TLS_FLAG } from '../clients/tls-requirement';
 
 type ManageUsers = (protocol: ClientProtocol<ClientUser>) => ClusterUsers<ClientUser>;
 
 const COMMON_SYSTEM_USERS = ['admin', 'default', 'root'];
-
-const formatUserOption = (name: string) => `{ userName: '${name}' }`;
 
 /**
  * The clients of an engine that a user has written. They get network access, the address, and a password or a
@@ -41,6 +42,7 @@ export class OwnEngineClients {
     private readonly cluster: ClientTarget,
     private readonly engine: Description,
     manageUsers: ManageUsers,
+    addTask: UsersContext['addTask'],
   ) {
     const { plan, spec, host, passwords } = engine;
     const { ports } = plan.components.find(({ name }) => name === plan.endpoints[0].component)!;
@@ -64,7 +66,8 @@ export class OwnEngineClients {
       tls: { hosts: encryptedHosts(plan), switches: [TLS_FLAG] },
       serverCertificate: plan.certificates[0]?.name,
       reservedUsers: this.reservedUsers,
-      formatUserOption,
+      formatUserOption: formatUserNameOption,
+      addSecretsTask: () => addTask(SECRETS_TASK, () => this.users.connectionSecrets.asScriptTask(plan)),
       morePorts,
       logsInByCertificate: spec.credentials === Credentials.CERTIFICATE,
       addUser: (name) => this.findOrAddUser(name),
@@ -97,7 +100,7 @@ export class OwnEngineClients {
     const user = this.users.grant(workload, {
       ...options,
       user: userName === undefined ? undefined : this.findOrAddUser(userName),
-      connection: (one, caFile) => ({ variables: this.variables(this.loginVariables(one, caFile)), values: {} }),
+      connection: (one, caFile) => this.connection(this.loginValues(one, caFile)),
     });
     this.setReadOnly(user, readOnly);
   }
@@ -119,7 +122,8 @@ export class OwnEngineClients {
     const { cluster } = this;
     const { clients } = this.users;
     const call = { path: cluster.node.path, what: 'admitClient(workload)' };
-    const variables = resolveGrantVariables(call, this.variables({}), { secretName: '' }, options.variablePrefix);
+    const connection = this.connection({});
+    const variables = resolveGrantVariables(call, connection.variables, { secretName: '' }, options.variablePrefix);
     const suggestPrefix = (prefix: string) => `write { variablePrefix: '${prefix}' }`;
     const grantees = resolveGrantees(call, workload, options.workloads);
     for (const [grantee, containers] of clients.mounts.containersForGrant(grantees, options)) {
@@ -129,6 +133,7 @@ export class OwnEngineClients {
         setGrantVariables({ ...call, cluster, suggestPrefix }, container, variables);
         recordGrantedVariables(workload, container, variables, options.variablePrefix);
       }
+      setEnvironment(call, containers, options.environment, connection.values);
     }
   }
 
@@ -157,29 +162,19 @@ export class OwnEngineClients {
     this.readOnlyByUser.set(user, readOnly);
   }
 
-  private loginVariables({ userName }: ClientUser, caFile: string): ClientVariables {
-    if (this.hasPasswords) {
-      return {
-        USERNAME: userName,
-        PASSWORD: { secretKey: STANDARD_KEYS.password },
-        ...(this.hasTls && { CA_FILE: caFile }),
-      };
-    }
+  private loginValues({ userName }: ClientUser, caFile: string): ConnectionValues {
+    if (this.hasPasswords) return { username: userName, ...(this.hasTls && { caFile }) };
     const folder = `${this.users.clients.mountPath}/user`;
-    return { CA_FILE: `${folder}/ca.crt`, CERT_FILE: `${folder}/tls.crt`, KEY_FILE: `${folder}/tls.key` };
+    return { caFile: `${folder}/ca.crt`, certFile: `${folder}/tls.crt`, keyFile: `${folder}/tls.key` };
   }
 
-  /** Returns the variables of a client. The library's begin with the name of the system: `ETCD_HOST`. */
-  private variables(login: ClientVariables): ClientVariables {
+  private connection(login: ConnectionValues): Connection {
     const { system, clientEnv } = this.engine.spec;
-    const prefix = system.toUpperCase().replace(/\W/g, '_');
-    const values = Object.entries({ HOST: this.address.host, PORT: this.address.port, ...login });
-    return { ...Object.fromEntries(values.map(([name, value]) => [`${prefix}_${name}`, value])), ...clientEnv };
+    return genericConnection(system, { ...this.address, ...login }, clientEnv);
   }
 
   private findOrAddUser(userName: string): ClientUser {
-    const origin = { what: 'userName', got: 'the name ', formatDeclaration: formatUserOption };
-    checkUserName(this.cluster.node.path, userName, this.reservedUsers, origin);
+    checkUserName(this.cluster.node.path, userName, this.reservedUsers, USER_NAME_ORIGIN);
     const user =
       this.usersByName.get(userName) ??
       this.users.add(userName, {
