@@ -9,7 +9,11 @@ import { isReservedSetting } from '../src/systems/kafka/settings/settings';
 /** Oldest first. If two versions differ, the newer one counts. */
 const VERSIONS = ['4.2.0', '4.3.1', '4.4.0'];
 const RECORDED = join(__dirname, '../test/systems/kafka/scripts/recorded');
-const PROGRAMS = { 'settings': 'Settings.java', 'topic-settings': 'TopicSettings.java' };
+const PROGRAMS = {
+  'settings': 'Settings.java',
+  'topic-settings': 'TopicSettings.java',
+  'worker-settings': 'WorkerSettings.java',
+};
 
 function record(version: string): void {
   const outputs = runWithJars(
@@ -65,6 +69,7 @@ export function settingDefinitions(): string {
       known('settings').filter((line) => !isReservedSetting(line.split(' ')[0])),
     ),
     constant('TOPIC_SETTINGS', 'Settings of topics.', known('topic-settings')),
+    constant('WORKER_SETTINGS', "Numeric settings of Kafka Connect's workers.", known('worker-settings')),
     constant(
       'ADDED_SETTINGS',
       'Settings of both kinds that the oldest version lacks, with the first version that has them.',

@@ -20,6 +20,13 @@ export function settingNames(): string {
   const shared = namesOf('admin').filter(
     (name) => namesOf('consumer').includes(name) && namesOf('producer').includes(name),
   );
+  // A client's setting may have other bounds in another client or version, and is then not checked.
+  const numeric = recorded.filter(([, , type]) => /^(SHORT|INT|LONG|DOUBLE)$/.test(type));
+  const definitions = [...new Set(numeric.map(([, ...definition]) => definition.join(' ')))].sort();
+  const nameOf = (definition: string) => definition.split(' ')[0];
+  const unambiguous = definitions.filter(
+    (one) => definitions.filter((other) => nameOf(other) === nameOf(one)).length === 1,
+  );
   const list = (owner: string, names: string[]) => [`  ${owner}: [`, ...names.map((name) => `    '${name}',`), '  ],'];
   return [
     '// Made by `npm run generate`; do not edit.',
@@ -34,6 +41,11 @@ export function settingNames(): string {
       ),
     ),
     '};',
+    '',
+    '/** The numeric settings of Kafka Streams and its clients: name, type and bounds. */',
+    'export const NUMERIC_SETTINGS: readonly string[] = [',
+    ...unambiguous.map((definition) => `  '${definition}',`),
+    '];',
     '',
   ].join('\n');
 }

@@ -15,6 +15,7 @@ import { READER_SUITES } from './manifests/suites';
 import { OPERATOR_SUITES } from './operators/suites';
 import { OWN_ENGINE_SUITES } from './own-engine/suites';
 import { PERFORMANCE_SUITES } from './performance/suites';
+import { SETTINGS_SUITES } from './settings/suites';
 import { SHOP_SUITES } from './shop/suites';
 import { STATUS_SUITES } from './status/suites';
 import { STREAM_ALERT_SUITES } from './stream-alerts/suites';
@@ -58,6 +59,7 @@ export const SUITES: readonly Suite[] = [
   ...OWN_ENGINE_SUITES,
   ...GRANT_HISTORY_SUITES,
   ...ADVICE_SUITES,
+  ...SETTINGS_SUITES,
   ...FLINK_SUITES,
   ...KAFKA_STREAMS_SUITES,
   ...KAFKA_CONNECT_SUITES,

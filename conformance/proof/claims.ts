@@ -14,6 +14,7 @@ import { LOAD_CLAIMS } from '../load/claims';
 import { OPERATOR_CLAIMS } from '../operators/claims';
 import { OWN_ENGINE_CLAIMS } from '../own-engine/claims';
 import { PERFORMANCE_CLAIMS } from '../performance/claims';
+import { SETTINGS_CLAIMS } from '../settings/claims';
 import { SHOP_CLAIMS } from '../shop/claims';
 import { STATUS_CLAIMS } from '../status/claims';
 import { STREAM_ALERT_CLAIMS } from '../stream-alerts/claims';
@@ -56,6 +57,7 @@ export const CLAIMS: readonly Claim[] = [
   ...OWN_ENGINE_CLAIMS,
   ...GRANT_HISTORY_CLAIMS,
   ...ADVICE_CLAIMS,
+  ...SETTINGS_CLAIMS,
   ...FLINK_CLAIMS,
   ...KAFKA_STREAMS_CLAIMS,
   ...KAFKA_CONNECT_CLAIMS,

@@ -1,5 +1,6 @@
-import { SETTING_NAMES } from './setting-names';
+import { NUMERIC_SETTINGS, SETTING_NAMES } from './setting-names';
 import { nearestWord } from '../../core/guarantees/nearest';
+import { indexValueTypes } from '../../core/props/config-def';
 
 /*
  * Kafka Streams ignores unknown settings, because programs, serdes and interceptors read their own from the same file.
@@ -39,6 +40,8 @@ const MAX_TYPO_DISTANCE = 2;
 export function isKnownSetting(key: string): boolean {
   return KNOWN_SETTINGS.has(key) || key.startsWith('client.tag.');
 }
+
+export const NUMBER_TYPES = indexValueTypes(NUMERIC_SETTINGS);
 
 /** Returns the known setting from which an unknown one differs only in its prefix, its separators or a few letters. */
 export function findSimilarSetting(key: string): string | undefined {

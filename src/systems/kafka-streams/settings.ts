@@ -1,11 +1,12 @@
 import { RUN_PATH, STATE_PATH } from './identity';
-import { isKnownSetting, findSimilarSetting, TOPIC_PREFIX } from './known-settings';
+import { isKnownSetting, findSimilarSetting, NUMBER_TYPES, TOPIC_PREFIX } from './known-settings';
 import { COMMIT_INTERVAL_KEY, Timeouts, TRANSACTION_TIMEOUT_KEY } from './timeouts';
 import { WorkDistribution } from './work';
 import { FlowServer } from '../../core/flow/flow-server';
 import { refuse, warn } from '../../core/guarantees/message';
 import { refuseUnlessAccepted } from '../../core/guarantees/named-violations';
 import { Rule } from '../../core/guarantees/rule';
+import { checkDefinedValue } from '../../core/props/config-def';
 import { settingNameHint } from '../../core/props/hint-code';
 import { formatValue } from '../../core/props/values';
 import { contentHash } from '../../render/builtin/content-hash';
@@ -170,7 +171,8 @@ function checkConfig(path: string, config: Record<string, string>, server?: Flow
         change: 'declare it in pods.secretVariables, and write ${env:NAME} in its place',
       });
     }
-    if (!isKnownSetting(key)) checkUnknownSetting(path, key);
+    if (isKnownSetting(key)) checkDefinedValue(path, key, value, NUMBER_TYPES.get(name)?.());
+    else checkUnknownSetting(path, key);
   }
 }
 

@@ -78,3 +78,14 @@ test('Kafka Streams has each setting that the library generates', () => {
     'config.providers.env.class',
   ]);
 });
+
+test.each([
+  ['max.warmup.replicas', '0', 'of 1 or more'],
+  ['restore.consumer.max.poll.records', '0', 'of 1 or more'],
+  ['producer.linger.ms', '5s', "'producer.linger.ms': '5000'"],
+])('%s: %s is refused, unless it comes from a variable', (key, value, text) => {
+  const withValue = (one: string) => () => declare({ options: { config: { [key]: one } } });
+  expect(withValue(value)).toThrow(text);
+  expect(withValue('5000')).not.toThrow();
+  expect(withValue('${env:VALUE}')).not.toThrow();
+});

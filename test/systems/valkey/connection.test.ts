@@ -22,10 +22,13 @@ describe.each<[string, (shop: Shop) => IValkeyCluster]>([
     expect(grant(options)).toThrow(/would use the database 0\n {2}fix: url: 'REDIS_URL'/);
   });
 
-  test.each([{ url: 'REDIS_URL' }, secret('{url}'), secret('{database}'), { database: 0 }])(
-    'has an effect with %j',
-    (options) => {
-      expect(grant(options)).not.toThrow();
-    },
-  );
+  test.each([
+    { url: 'REDIS_URL' },
+    secret('{url}'),
+    secret('{database}'),
+    { environment: { DB: '{database}' } },
+    { database: 0 },
+  ])('has an effect with %j', (options) => {
+    expect(grant(options)).not.toThrow();
+  });
 });

@@ -2,8 +2,10 @@ import { JSON_CONVERTERS } from './formats';
 import { INTERNAL_TOPICS, internalTopicName } from './identity';
 import { refuse } from '../../../core/guarantees/message';
 import { Delivery } from '../../../core/plan';
+import { checkDefinedValue, indexValueTypes } from '../../../core/props/config-def';
 import { formatValue } from '../../../core/props/values';
 import { containsSecret } from '../settings/secret-settings';
+import { WORKER_SETTINGS } from '../settings/setting-definitions';
 
 /** Settings that can't be set, each with the reason. */
 export type ReservedSettings = readonly (readonly [RegExp, string])[];
@@ -28,6 +30,8 @@ const RESERVED_WORKER_SETTINGS: ReservedSettings = [
   [/^(exactly\.once\.source\.support|producer\.(acks|enable\.idempotence))$/, 'it follows from guarantees.delivery'],
 ];
 
+const WORKER_TYPES = indexValueTypes(WORKER_SETTINGS);
+
 /** Returns the settings of the workers that apply with every renderer. */
 export function workerSettings(
   path: string,
@@ -36,6 +40,7 @@ export function workerSettings(
   config: Record<string, string> = {},
 ): Record<string, string> {
   checkConnectSettings(path, 'config', config, RESERVED_WORKER_SETTINGS);
+  for (const [key, value] of Object.entries(config)) checkDefinedValue(path, key, value, WORKER_TYPES.get(key)?.());
   return {
     ...CONFIG_PROVIDERS,
     ...JSON_CONVERTERS,

@@ -1,6 +1,7 @@
 import { ADDED_SETTINGS, BROKER_SETTINGS, TOPIC_SETTINGS } from './setting-definitions';
 import { Problem, refuse, warn } from '../../../core/guarantees/message';
 import { nearestWord } from '../../../core/guarantees/nearest';
+import { indexValueTypes, valueHint, ValueType } from '../../../core/props/config-def';
 import { parseSizeBytes, parseDurationMillis } from '../../../core/props/hint-code';
 import { compareMinors } from '../../../core/props/version';
 
@@ -9,67 +10,6 @@ import { compareMinors } from '../../../core/props/version';
  * A broker ignores settings that neither Kafka nor a plugin reads, and does not start if a value is not valid. A topic
  * with an unknown setting or an invalid value is rejected.
  */
-
-interface ValueType {
-  /** The valid values, in words. */
-  readonly expected: string;
-  accepts(value: string): boolean;
-}
-
-const TEXT: ValueType = { expected: 'text', accepts: () => true };
-const BOOLEAN: ValueType = { expected: 'true or false', accepts: (value) => /^(true|false)$/i.test(value) };
-
-function integerType(bits: number, min?: number, max?: number): ValueType {
-  const [from, to] = [min ?? -(2n ** BigInt(bits - 1)), max ?? 2n ** BigInt(bits - 1) - 1n];
-  const hasOnlyMinimum = min !== undefined && max === undefined;
-  const range = hasOnlyMinimum ? `of ${from} or more, up to ${to}` : `from ${from} to ${to}`;
-  return {
-    expected: `a whole number ${range}`,
-    accepts: (value) => /^[+-]?\d+$/.test(value) && BigInt(value) >= from && BigInt(value) <= to,
-  };
-}
-
-function doubleType(min = -Infinity, max = Infinity): ValueType {
-  const range = min === -Infinity ? '' : ` from ${min} to ${max}`;
-  return {
-    expected: `a number${range}`,
-    accepts: (value) =>
-      /^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i.test(value) && Number(value) >= min && Number(value) <= max,
-  };
-}
-
-const oneOf = (...choices: string[]): ValueType => ({
-  expected: `one of ${choices.join(', ')}`,
-  accepts: (value) => choices.includes(value),
-});
-const someOf = (...choices: string[]): ValueType => ({
-  expected: `some of ${choices.join(', ')}, separated by commas`,
-  accepts: (value) => value === '' || value.split(',').every((each) => choices.includes(each.trim())),
-});
-
-const BITS: Readonly<Record<string, number>> = { SHORT: 16, INT: 32, LONG: 64 };
-
-/** Parses a line of the definitions, such as `compression.lz4.level INT [1,...,17]`. */
-function parseValueType(line: string): ValueType {
-  const [, type, bounds = ''] = line.split(' ');
-  const [min, max] = (/^\[(-?[\d.]+),\.\.\.(?:,([\d.]+))?\]$/.exec(bounds) ?? [])
-    .slice(1)
-    .map((end) => (end === undefined ? undefined : Number(end)));
-  const choices = min === undefined && bounds !== '' ? bounds.slice(1, -1).split(',') : undefined;
-  if (type in BITS) return integerType(BITS[type], min, max);
-  if (type === 'DOUBLE') return doubleType(min, max);
-  if (type === 'BOOLEAN') return BOOLEAN;
-  if (choices === undefined) return TEXT;
-  return type === 'LIST' ? someOf(...choices) : oneOf(...choices);
-}
-
-/**
- * Maps the name of each setting to a function that parses its definition. Parsing is deferred, because a program uses
- * few of the settings.
- */
-function indexValueTypes(definitions: readonly string[]): ReadonlyMap<string, () => ValueType> {
-  return new Map(definitions.map((line) => [line.slice(0, line.indexOf(' ')), () => parseValueType(line)]));
-}
 
 const BROKER_VALUE_TYPES = indexValueTypes(BROKER_SETTINGS);
 const TOPIC_VALUE_TYPES = indexValueTypes(TOPIC_SETTINGS);
@@ -214,14 +154,4 @@ function findSettingInOtherUnit(key: string, value: string, known: ReadonlyMap<s
     if (name !== undefined && amount !== undefined) return `'${name}': '${amount}'`;
   }
   return undefined;
-}
-
-/**
- * Returns the fix for an invalid value. Kafka reads no units, so a value such as `7d` or `1Gi` is converted to a
- * number.
- */
-function valueHint(key: string, value: string): string {
-  const millis = key.endsWith('.ms') ? parseDurationMillis(value) : undefined;
-  const amount = key.endsWith('.bytes') ? parseSizeBytes(value) : millis;
-  return amount === undefined ? 'use such a value' : `write '${key}': '${amount}'`;
 }

@@ -1,5 +1,5 @@
-import { ENUM_VALUES, knownSettings, SettingKind } from './known-settings';
-import { refuse, warn, refuseOrWarn } from '../../../core/guarantees/message';
+import { ENUM_VALUES, knownSettings, SettingKind, SettingRange, SettingType } from './known-settings';
+import { Problem, refuse, warn, refuseOrWarn } from '../../../core/guarantees/message';
 import { refuseUnlessAccepted } from '../../../core/guarantees/named-violations';
 import { nearestWord } from '../../../core/guarantees/nearest';
 import { Rule } from '../../../core/guarantees/rule';
@@ -41,7 +41,7 @@ const MANAGED_SETTINGS: [RegExp, string][] = [
 const OFF = /^(off?|f(a|al|als|alse)?|no?|0)$/i;
 const ON = /^(on|t(r|ru|rue)?|y(e|es)?|1)$/i;
 const SIZE_UNITS: Record<string, number> = { B: 1, kB: 1024, MB: MIB, GB: 1024 * MIB, TB: 1024 * 1024 * MIB };
-const TIME_UNITS: Record<string, number> = { ms: 1, s: 1000, min: 60_000, h: 3_600_000, d: 86_400_000 };
+const TIME_UNITS: Record<string, number> = { us: 0.001, ms: 1, s: 1000, min: 60_000, h: 3_600_000, d: 86_400_000 };
 
 export function isOn(value = ''): boolean {
   return ON.test(value);
@@ -112,7 +112,20 @@ export function checkSettings(request: PlanRequest, options: PostgresOptions, me
       change: 'remove it',
     });
   }
+  checkConnections(path, config);
   checkSizes(request, options, memoryBytes);
+}
+
+function checkConnections(path: string, config: Record<string, string>): void {
+  const reserved = Number(config.superuser_reserved_connections ?? 3) + Number(config.reserved_connections ?? 0);
+  if (!(Number(config.max_connections) <= reserved)) return;
+  refuse({
+    path,
+    what: "config['max_connections']",
+    got: formatValue(config.max_connections),
+    expected: `more than the ${reserved} reserved connections`,
+    change: `write max_connections: '${reserved + 20}'`,
+  });
 }
 
 /**
@@ -160,7 +173,7 @@ export function checkSetting(
   { path, what }: { readonly path: string; readonly what: string },
   name: string,
   value: string,
-  kind: SettingKind = 'text',
+  { kind, range }: SettingType = { kind: 'text' },
 ): void {
   if (!/^[a-z_][a-z0-9_]*(\.[a-z0-9_]+)*$/.test(name)) {
     refuse({
@@ -197,6 +210,7 @@ export function checkSetting(
       corrected === undefined ? `write a value such as ${name}: '${example}'` : `write ${name}: '${corrected}'`;
     refuse({ path, what, got: formatValue(value), expected, change });
   }
+  if (range) checkRange({ path, what }, name, value, range);
   const choices = Object.hasOwn(ENUM_VALUES, name) ? ENUM_VALUES[name] : undefined;
   if (choices && !choices.includes(value.toLowerCase())) {
     refuse({
@@ -207,6 +221,44 @@ export function checkSetting(
       change: `write ${name}: '${nearestWord(value.toLowerCase(), choices).word}'`,
     });
   }
+}
+
+/** @throws if a number is outside of its setting's range */
+function checkRange(call: Pick<Problem, 'path' | 'what'>, name: string, value: string, range: SettingRange): void {
+  const { min, max, unit } = range;
+  const amount = parseAmount(value, range);
+  if (amount >= min && amount <= max) return;
+  const { units, unitSize } = unitsOf(range);
+  const format = (limit: number) => (unit && limit > 0 ? formatInLargestUnit(limit * unitSize, units) : String(limit));
+  const lacksUnit = unit !== undefined && isNumber(value);
+  const inLargerUnit = Object.keys(units)
+    .map((other) => `${value}${other}`)
+    .find((other) => lacksUnit && amount < min && parseAmount(other, range) >= min && parseAmount(other, range) <= max);
+  const fixes = [inLargerUnit, format(amount < min ? min : max)].flatMap((fix) =>
+    fix ? `write ${name}: '${fix}'` : [],
+  );
+  refuse({
+    ...call,
+    got: `${formatValue(value)}${lacksUnit ? ` in the unit ${unit}` : ''}`,
+    expected: max === Infinity ? `${format(min)} or more` : `a value from ${format(min)} to ${format(max)}`,
+    change: fixes.join(', or '),
+  });
+}
+
+function unitsOf({ unit = '' }: SettingRange) {
+  const units = unit.endsWith('B') ? SIZE_UNITS : TIME_UNITS;
+  return { units, unitSize: unit === '8kB' ? 8192 : (units[unit] ?? 1) };
+}
+
+/** Returns a value in the unit of its range. The server reads `0600` as octal, and rounds a half to the even number. */
+function parseAmount(value: string, range: SettingRange): number {
+  const { units, unitSize } = unitsOf(range);
+  const ownUnit = isNumber(value) ? undefined : /[a-z]+$/i.exec(value)![0];
+  const digits = value.slice(0, value.length - (ownUnit?.length ?? 0)).trim();
+  const number = range.isInteger && /^0[0-7]+$/.test(digits) ? parseInt(digits, 8) : Number(digits);
+  const amount = ownUnit === undefined ? number : (number * units[ownUnit]) / unitSize;
+  if (!range.isInteger) return amount;
+  return Math.abs(amount % 1) === 0.5 ? 2 * Math.round(amount / 2) : Math.round(amount);
 }
 
 /** Returns a value as the server reads it: `512MB` for `512Mi`, `5min` for `5m`. */
@@ -256,6 +308,15 @@ function checkSizes(
       what: `config['${name}']`,
       problem: `one statement may use more than half of ${memory}, and get the server killed`,
       change: 'lower it',
+    });
+  }
+  for (const name of ['min_wal_size', 'max_wal_size'].filter((one) => settingBytes(one, MIB) < 32 * MIB)) {
+    refuse({
+      path,
+      what: `config['${name}']`,
+      got: formatValue(config[name]),
+      expected: 'at least two WAL segments of 16MB',
+      change: `write ${name}: '32MB'`,
     });
   }
   const walVolume = walStorage?._toRequest() ?? storage;

@@ -1,0 +1,22 @@
+// The suite that compares the library's ranges of settings with those of the servers.
+import { installRedis, REDIS_VERSION } from '../grant-histories/valkey';
+import { DATABASE_VERSIONS, installDatabases } from '../harness/local-servers';
+import { Suite } from '../harness/suite';
+import { installPostgres } from '../systems/postgresql/processes/provider';
+
+export const NEWEST_POSTGRESQL = '18.6';
+
+export const SETTINGS_SUITES: readonly Suite[] = [
+  {
+    name: 'settings',
+    file: 'settings/tests/settings.test.ts',
+    about: 'synthesis refuses a number exactly if PostgreSQL, Valkey or Redis finds it out of range',
+    worlds: [],
+    alone: true,
+    programs: {
+      install: () => Promise.all([installDatabases(), installRedis(), installPostgres(NEWEST_POSTGRESQL)]),
+      versions: `${DATABASE_VERSIONS}, PostgreSQL ${NEWEST_POSTGRESQL}, Redis ${REDIS_VERSION}`,
+    },
+    long: true,
+  },
+];
