@@ -40,8 +40,7 @@ export const TABLE = select('tasks/restore-table.md', {
 export const ROTATE = select('tasks/rotate-password.md', { wait: /status/, deleteSecrets: /delete secret/ });
 
 export const UNINSTALL = select('tasks/uninstall.md', {
-  deleteObjects: /delete -f/,
-  deleteCluster: /clusters.postgresql/,
+  deleteObjects: /api-resources/,
   listData: /get pvc/,
 });
 

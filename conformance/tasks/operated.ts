@@ -1,5 +1,5 @@
 // Follows the pages' steps for PostgreSQL on CloudNativePG.
-import { BACKUP, RESTART, SCALE, TABLE, UNINSTALL } from './commands';
+import { BACKUP, RESTART, SCALE, TABLE } from './commands';
 import { changePostgresPassword } from './passwords';
 import { operated } from './programs';
 import { CLIENT } from './shop';
@@ -65,14 +65,13 @@ export async function changeInPlace(world: TaskWorld) {
   return world.writers.checkKept('postgresql');
 }
 
-/** Deletes the Cluster with its volumes, then the other objects, and the data of the cluster and of its copy. */
+/** Deletes the objects, and then the data of the cluster and of its copy. */
 export async function uninstall(world: TaskWorld) {
   await world.run('kubectl delete -n shop deployment/shop');
-  await world.run(UNINSTALL.deleteCluster);
   await removeCluster(world, 'db');
-  const claims = world.of('PersistentVolumeClaim', 'v1', 'cnpg.io/cluster');
-  await world.api.until('the claims are deleted', claims, (all) => all.length === 0, PATIENCE_SECONDS);
   await deleteData(world, 'db', 'db-restored');
   await deleteData(world, 'db-restored');
+  const claims = world.of('PersistentVolumeClaim', 'v1', 'cnpg.io/cluster');
+  await world.api.until('the claims are deleted', claims, (all) => all.length === 0, PATIENCE_SECONDS);
   return { claims: 0 };
 }

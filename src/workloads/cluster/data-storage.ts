@@ -16,7 +16,9 @@ export interface PersistentStorageOptions {
    */
   readonly storageClass?: string;
   /**
-   * Whether PersistentVolumeClaims (PVCs) are kept when the cluster is scaled in or deleted.
+   * Whether PersistentVolumeClaims (PVCs) are kept when the cluster is deleted, so that the same manifests start again
+   * with its data. They are also kept when it is scaled in, except on CloudNativePG and k8ssandra-operator. Confluent's
+   * operator can't keep them: there it only keeps Argo CD, Flux and Helm from deleting the cluster.
    * @default true
    */
   readonly retain?: boolean;

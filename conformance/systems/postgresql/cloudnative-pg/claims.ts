@@ -10,6 +10,7 @@ const hangs = claim('cloudnative-pg-hangs', 'PostgreSQL on CloudNativePG');
 const sites = claim('cloudnative-pg-sites', 'PostgreSQL at two sites');
 const cost = claim('cloudnative-pg-cost');
 const options = claim('cloudnative-pg-options');
+const retain = claim('cloudnative-pg-retain');
 const pooler = claim('cloudnative-pg-pooler');
 const COPIES = [Rule.REPLICATION_ACKNOWLEDGED_COPIES, Rule.ELECTION_CLEAN];
 
@@ -236,6 +237,34 @@ export const CLOUDNATIVE_PG_CLAIMS: readonly Claim[] = [
     KEEPS,
     [],
     'all objects but the store are deleted, and the claims are created from their volumes as the manual says: the cluster has all rows',
+  ),
+
+  retain('upgraded', DERIVED, [], "a namespace's administrator adds the Job that keeps the PVCs; no instance restarts"),
+  retain(
+    'deleted',
+    KEEPS,
+    [Rule.STORAGE_DURABLE],
+    'after a switchover, `kubectl delete -f` runs while a client writes, and the same manifests are applied',
+  ),
+  retain(
+    'new-disk',
+    KEEPS,
+    [Rule.STORAGE_DURABLE],
+    'an instance gets a new PVC and becomes the primary; only the Cluster is deleted, in the foreground, and applied again',
+  ),
+  retain('no-primary', KEEPS, [Rule.STORAGE_DURABLE], "the primary's PVC is deleted too: no standby starts"),
+  retain('no-claims', KEEPS, [Rule.STORAGE_DURABLE], 'all PVCs are deleted too: no empty instance starts'),
+  retain(
+    'control',
+    KEEPS,
+    [Rule.STORAGE_DURABLE],
+    'control: without that Job, the same commands give an empty database',
+  ),
+  retain(
+    'disposable',
+    DERIVED,
+    [],
+    'a retained cluster gets `retain: false`: the uninstall of the manual deletes its PVC',
   ),
 
   denied(

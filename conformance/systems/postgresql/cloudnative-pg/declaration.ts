@@ -76,6 +76,8 @@ export interface Declaration {
   readonly poolerConfig?: Record<string, string>;
   readonly egress?: EgressOptions;
   readonly walVolume?: boolean;
+  /** Whether the storage has `retain: false`. */
+  readonly disposable?: boolean;
   /** Whether clients can connect to `EXTERNAL`, also as the superuser. */
   readonly exposed?: boolean;
 }
@@ -111,6 +113,9 @@ export const RELEASED: Declaration = { namespace: 'cnpg-released', backup: true,
 export const LOST: Declaration = { namespace: 'cnpg-lost', backup: true, single: true };
 export const RECOVERED: Declaration = { ...LOST, paths: { backup: 'recovered', restore: undefined } };
 export const LATE_BACKUP: Declaration = { namespace: 'cnpg-late-backup', single: true };
+export const RETAINED: Declaration = { namespace: 'cnpg-retained' };
+export const RETAINED_SINGLE: Declaration = { namespace: 'cnpg-retained-single', single: true };
+export const DISPOSABLE: Declaration = { ...RETAINED_SINGLE, disposable: true };
 export const PLAIN: Declaration = { namespace: 'cnpg-options' };
 export const WITH_WAL_VOLUME: Declaration = { ...PLAIN, walVolume: true };
 export const EXPOSED: Declaration = { ...WITH_WAL_VOLUME, exposed: true };
@@ -156,6 +161,10 @@ export function declare(d: Declaration): KubeObject[] {
         acceptedRisks: [Risk.accept(Rule.SECURITY_ENCRYPTED, 'the old release has no TLS')],
       }),
       ...(d.paths && { restore: { store: storeIn(d.namespace, d.paths.restore), clusterName: CLUSTER } }),
+      ...(d.disposable && {
+        storage: DataStorage.persistent(Size.gibibytes(2), { retain: false }),
+        acceptedRisks: [Risk.accept(Rule.STORAGE_DURABLE, 'the experiment deletes the data')],
+      }),
       ...(d.walVolume && { walStorage: DataStorage.persistent(Size.gibibytes(1)) }),
       ...(d.exposed && {
         externalAccess: PostgresExternalAccess.nodePort(EXTERNAL),

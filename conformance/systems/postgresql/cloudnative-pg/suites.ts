@@ -6,6 +6,7 @@ import {
   declare,
   declareRestored,
   DENIED,
+  DISPOSABLE,
   ENLARGED,
   EXPOSED,
   HANGING,
@@ -16,6 +17,8 @@ import {
   PRICED,
   RECOVERED,
   RELEASED,
+  RETAINED,
+  RETAINED_SINGLE,
 } from './declaration';
 import { declarePair, declareSingle, EAST, WEST } from './sites/declaration';
 import { Suite } from '../../../harness/suite';
@@ -97,6 +100,13 @@ export const CLOUDNATIVE_PG_SUITES: readonly Suite[] = [
     about:
       'a released cluster on CloudNativePG is taken over; after the loss of the Kubernetes cluster it has its data, or names the next step',
     declared: () => [RELEASED, LOST, RECOVERED].flatMap(declare),
+  },
+  {
+    ...COMMON,
+    name: 'cloudnative-pg-retain',
+    file: 'systems/postgresql/tests/cloudnative-pg-retain.test.ts',
+    about: 'a Cluster that kubectl deletes comes back with all commits, and opens neither empty nor from a standby',
+    declared: () => [RETAINED, RETAINED_SINGLE, DISPOSABLE].flatMap(declare),
   },
   {
     ...COMMON,

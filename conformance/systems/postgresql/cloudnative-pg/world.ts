@@ -125,12 +125,12 @@ export class CloudNativePgWorld {
     }
   }
 
-  /** Waits until the library's Jobs have ended. */
+  /** Waits until the library's Jobs have ended, except scheduled ones. */
   public async setUp(): Promise<void> {
     await this.api.until(
       'the setup Jobs are complete',
       this.of('Job', 'batch/v1', 'app.kubernetes.io/managed-by=cdk8s-data'),
-      (jobs) => jobs.length > 0 && jobs.every((job) => condition(job, 'Complete')),
+      (jobs) => jobs.length > 0 && jobs.every((job) => job.metadata.ownerReferences || condition(job, 'Complete')),
       HEALING_SECONDS,
     );
   }

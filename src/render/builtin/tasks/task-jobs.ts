@@ -28,7 +28,8 @@ export class TaskJobs {
     string,
     { readonly tasks: (() => TaskPlan)[]; readonly object: PlannedObject }
   >();
-  private readonly tasksWithEgressPolicy = new Set<string>();
+  /** The first task of each name. A scheduled task and a one-shot task of the same name share what is identical. */
+  private readonly firstOfName = new Map<string, { readonly task: TaskPlan; readonly hashedName: () => string }>();
 
   /** `memberLabels`: the labels of the pods that tasks connect to. */
   constructor(
@@ -85,20 +86,26 @@ export class TaskJobs {
     });
     const hashedName = cachedWhileReading(() => nameCached([produce(), job?.appliedPatches ?? []]));
     const { commonFiles } = this.plan;
-    const scriptsConfigMapName = () => (commonFiles === undefined ? hashedName() : partName(this.plan, commonFiles));
+    const first = this.firstOfName.get(name);
+    const shares = (field: keyof TaskPlan) => first !== undefined && first.task[field] === initialTask[field];
+    const scriptsName = shares('files') ? first!.hashedName : hashedName;
+    const scriptsConfigMapName = () => (commonFiles === undefined ? scriptsName() : partName(this.plan, commonFiles));
     const jobSpec = lazy(() => taskJobSpec(this.path, this.plan, currentTask(), scriptsConfigMapName()));
 
     if (serviceAccountOwner(this.plan, initialTask) === name) {
       this.rendered.add(serviceAccount(this.plan, name, initialTask.identity));
     }
-    if (taskHasPermissions(initialTask)) {
+    if (taskHasPermissions(initialTask) && !shares('permissions')) {
       const rules = lazy(() => currentTask().permissions!.map(policyRule));
       for (const manifest of roleAndBinding(this.plan, name, baseName, rules)) this.rendered.add(manifest);
     }
-    if (initialTask.deniesIngress) this.rendered.add(denyIngressPolicy(this.plan, name));
-    this.addEgress(name);
+    if (initialTask.deniesIngress && !shares('deniesIngress')) this.rendered.add(denyIngressPolicy(this.plan, name));
+    if (!first) {
+      this.firstOfName.set(name, { task: initialTask, hashedName });
+      this.addEgress(name);
+    }
     // A run must always find the scripts that it was created with, also after a retry.
-    if (initialTask.files.length > 0 && commonFiles === undefined) {
+    if (initialTask.files.length > 0 && commonFiles === undefined && !shares('files')) {
       this.rendered.add(
         {
           apiVersion: 'v1',
@@ -142,10 +149,8 @@ export class TaskJobs {
     return job;
   }
 
-  /** Adds the egress policy of a task. A scheduled task and a one-shot task of the same name share it. */
+  /** Adds the egress policy of the tasks with a name. */
   private addEgress(name: string): void {
-    if (this.tasksWithEgressPolicy.has(name)) return;
-    this.tasksWithEgressPolicy.add(name);
     const connections = () =>
       taskEgressSource(
         this.plan,

@@ -10,3 +10,6 @@ export const CLOSED_SCHEMA = 'cdk8s_data_closed';
  * role of the other.
  */
 export const STATE_ANNOTATION = 'cdk8s-data/sites';
+
+/** The annotation of a Cluster that keeps its PVCs when it is deleted. retain.sh has the same name. */
+export const RETAIN_ANNOTATION = 'cdk8s-data/retain';

@@ -18,6 +18,7 @@ import { podConnections, clusterNetworkPolicy } from './render/network-policy';
 import { checkPlan } from './render/plan-check';
 import { checkPoolSizes } from './render/pool-sizes';
 import { poolerObjects } from './render/pooler';
+import { retentionTasks } from './render/retention';
 import { addValidation } from '../../../core/guarantees/validation';
 import { oncePerSynthesis } from '../../../core/manifests/write/single-validation';
 import { majorOf } from '../../../core/props/version';
@@ -81,6 +82,7 @@ export function cloudNativePgRenderer(path: string, operator: IInstalledOperator
         ...monitoringObjects(plan),
         ...queryObjects(plan),
       ]);
+      for (const task of retentionTasks(plan)) workload.addTask(task.name, () => task);
       addValidation(scope, () => warnOfPatchedWalVolume(path, plan, workload.patchedObjects));
       const [server] = plan.components;
       const pooler = findPooler(plan);

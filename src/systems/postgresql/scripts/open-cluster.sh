@@ -15,7 +15,7 @@
 # The ScheduledBackup takes its first backup only when it is created.
 # shellcheck disable=SC2154 # openssl-api.sh sets $api_namespace
 delete_command() {
-  echo "kubectl delete -n $api_namespace clusters.postgresql.cnpg.io,scheduledbackups $CLUSTER"
+  echo "kubectl delete -n $api_namespace clusters.postgresql.cnpg.io,scheduledbackups $CLUSTER && kubectl delete -n $api_namespace pvc -l cnpg.io/cluster=$CLUSTER"
 }
 
 restore_steps() {

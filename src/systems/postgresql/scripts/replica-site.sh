@@ -14,5 +14,6 @@ echo "if the Job $CLUSTER-1-full-recovery fails, read the log of its container p
 echo "- With 'Expected empty archive', the store of this site has the log of an earlier cluster. Give it a new path."
 echo "- Otherwise check that $OTHER_SITE has completed a backup, and that this site can read its store."
 # shellcheck disable=SC2154 # openssl-api.sh sets $api_namespace
-echo "Then run kubectl delete -n $api_namespace clusters.postgresql.cnpg.io,scheduledbackups $CLUSTER at this site, which deletes its claims, and apply again."
+echo "Then run kubectl delete -n $api_namespace clusters.postgresql.cnpg.io,scheduledbackups $CLUSTER && kubectl delete -n $api_namespace pvc -l cnpg.io/cluster=$CLUSTER" \
+  'at this site, and apply again.'
 exit 0

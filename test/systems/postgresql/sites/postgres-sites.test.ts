@@ -58,7 +58,7 @@ test('a replica has the roles and settings of the primary, but nothing that wait
   const [primary, standby] = [east, west].map(({ find }) => find('Cluster').spec);
   expect([standby.managed, standby.postgresql]).toEqual([primary.managed, primary.postgresql]);
   expect([east, west].map(({ find }) => find('Database') !== undefined)).toEqual([true, false]);
-  const environment = variables(containerOf(west.find('Job')));
+  const environment = variables(containerOf(west.find('Job', 'db-setup')));
   expect(environment.GENERATED).toBe('web=db-web-password');
   expect(Object.keys(environment)).not.toContain('PGPASSWORD');
 });

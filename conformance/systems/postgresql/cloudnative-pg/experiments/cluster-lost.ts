@@ -3,6 +3,7 @@
 import { readdirSync } from 'fs';
 import { join } from 'path';
 import { archiveAll, backupFolder, firstBackup } from './backups';
+import { runCommands } from '../../../../harness/documented';
 import { expected } from '../../../../harness/guarantees/broken';
 import { KubeObject } from '../../../../harness/kubernetes/api';
 import { loseObjects } from '../../../../harness/lost-cluster';
@@ -24,9 +25,10 @@ async function instancesAreGone(world: CloudNativePgWorld): Promise<void> {
   }
 }
 
-/** The claims are deleted with the Cluster, but their volumes are retained. */
+/** Only the volumes of the claims are retained. */
 async function loseCluster(world: CloudNativePgWorld): Promise<void> {
   await loseObjects(world.api, world.namespace, declare(world.declaration));
+  world.api.run('delete', '-n', world.namespace, 'pvc,services', '-l', OWN_OBJECTS);
   await instancesAreGone(world);
 }
 
@@ -119,9 +121,7 @@ export async function loseClusterAndVolume(world: CloudNativePgWorld): Promise<F
 /** Runs the command in the log of the setup Job, and applies the program that the log asks for. */
 export async function followAdvice(world: CloudNativePgWorld, restoring: Declaration): Promise<Figures> {
   const log = await logged(world, SETUP_PODS, /run kubectl delete/);
-  const [, command] = /run kubectl (delete -n [\w-]+ [^ ]+ [\w-]+)/.exec(log)!;
-  const { code, err } = world.api.run(...command.split(' '));
-  expected(code === 0, `kubectl ${command}: ${err}`);
+  await runCommands(world.local, /run (kubectl delete [^,]+,[^,]+), which/.exec(log)![1]);
   await instancesAreGone(world);
   const restoredAfter = await seconds(async () => {
     await world.apply(restoring);

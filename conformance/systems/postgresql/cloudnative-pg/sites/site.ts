@@ -146,11 +146,12 @@ export class Site extends CloudNativePgWorld {
     );
   }
 
-  /** The command of the manual, which deletes the claims too. */
+  /** The commands of the manual. */
   public async deleteCluster(): Promise<void> {
     for (const kind of ['Cluster', 'ScheduledBackup']) {
       await this.api.delete({ apiVersion: API_VERSION, kind, metadata: { name: CLUSTER, namespace: this.namespace } });
     }
+    this.api.run('delete', '-n', this.namespace, 'pvc', '-l', `cnpg.io/cluster=${CLUSTER}`);
     for (const claims of [
       this.of('PersistentVolumeClaim', 'v1', `cnpg.io/cluster=${CLUSTER}`),
       this.of('Backup', API_VERSION),

@@ -6,6 +6,7 @@ import { queryReferences } from './custom-queries';
 import { METRICS_PORT_NUMBER } from './monitoring';
 import { projectedVolume } from './mounts';
 import { API_VERSION, clusterLabels, POOLER_LABEL } from './names';
+import { retentionAnnotations } from './retention';
 import { certificateUsers, hostRules, managedRoles } from './roles';
 import { withOperatorSpelling } from './server-settings';
 import { siteAnnotations, withSetupPassword, withSiteRole } from './sites';
@@ -13,7 +14,6 @@ import type * as k8s from '../../../../core/manifests/k8s';
 import { ComponentPlan, Domain, PrincipalPlan, VolumePlan, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
 import { majorOf } from '../../../../core/props/version';
-import { NO_PRUNE_ANNOTATIONS } from '../../../../operators/vendor/no-prune';
 import { riskAnnotations } from '../../../../render/builtin/annotations/accepted-risks';
 import { holdAnnotation } from '../../../../render/builtin/annotations/change-hints';
 import { guaranteesAnnotation } from '../../../../render/builtin/annotations/declared-guarantees';
@@ -52,13 +52,12 @@ export function clusterResource(
   return {
     apiVersion: API_VERSION,
     kind: 'Cluster',
-    // The Cluster owns the PVCs, so Kubernetes deletes them with it.
     metadata: objectMetadata(plan, plan.name, undefined, {
       ...riskAnnotations(plan),
       ...guaranteesAnnotation(plan),
       ...siteAnnotations(plan),
       ...holdAnnotation(server),
-      ...(volume.retain && NO_PRUNE_ANNOTATIONS),
+      ...retentionAnnotations(plan),
     }),
     spec: {
       ...placementFields(plan, server),

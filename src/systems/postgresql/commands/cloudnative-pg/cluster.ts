@@ -8,7 +8,7 @@ import { SpecChange } from '../../../../operators/custom-resources/spec-change';
 import { HOLD_ANNOTATION } from '../../../../render/builtin/annotations/change-hints';
 import { parseQuantity } from '../../../../render/builtin/quantity';
 import { parseDatabaseImage } from '../../../database-images';
-import { CLOSED_SCHEMA } from '../../cloudnative-pg/identity';
+import { CLOSED_SCHEMA, RETAIN_ANNOTATION } from '../../cloudnative-pg/identity';
 import { isGrantsRole, TRIGGER_ROLE } from '../../identity';
 import { isReloadable } from '../../settings/known-settings';
 import { isSchemaGroup, lostGroups } from '../changes/groups';
@@ -20,7 +20,10 @@ import { judgeConnectionLimit } from '../changes/properties';
  * internal/controller.
  */
 export const CLUSTER_KIND: KnownKind = {
-  describeDataLoss: () => 'its PVCs are deleted with it, because it owns them, and only backups stay: keep it',
+  describeDataLoss: (cluster) =>
+    keepsPvcs(cluster)
+      ? 'its instances are deleted, and their PVCs stay without a cluster that uses them: keep it'
+      : 'its PVCs are deleted with it, because it owns them, and only backups stay: keep it',
   identity: (cluster) => objectNameOf(cluster).namespace ?? '',
   isReplacedBy,
   placementPath: () => ['spec'],
@@ -43,11 +46,22 @@ export const CLUSTER_KIND: KnownKind = {
     ...settingsConsequences(change),
     ...updateStrategyConsequences(change),
     ...holdConsequences(change),
+    ...retentionConsequences(change),
     ...monitoringConsequences(change),
     ...change.effectIfChanged(Effect.RESTARTED, POD_FIELDS, describeRestart(change)),
     ...change.effectIfChanged(Effect.CONTENTS_CHANGED, NO_RESTART_FIELDS, WITHOUT_RESTART),
   ]),
 };
+
+function keepsPvcs(cluster: KubeObject): boolean {
+  return annotationOf(cluster, RETAIN_ANNOTATION) === 'true';
+}
+
+function retentionConsequences({ before, after }: SpecChange): Consequence[] {
+  if (!keepsPvcs(before) || keepsPvcs(after)) return [];
+  const remedy = 'from now on the PVCs are deleted with the cluster: keep retain, or let this rule through';
+  return [{ effect: Effect.VOLUME_RETENTION_DISABLED, path: ['metadata', 'annotations', RETAIN_ANNOTATION], remedy }];
+}
 
 /** The fields that become part of the pods. */
 const POD_FIELDS = [
