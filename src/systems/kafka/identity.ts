@@ -51,3 +51,6 @@ export function checkClusterId(path: string, id: string): string {
   }
   return id;
 }
+
+/** The setting without which Kafka deletes no topic. */
+export const TOPIC_DELETION = 'delete.topic.enable';

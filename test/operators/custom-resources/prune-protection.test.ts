@@ -9,6 +9,7 @@ import { warningsOf } from '../../warnings';
 
 const SYNC_OPTIONS = 'argocd.argoproj.io/sync-options';
 const DESTROY = { removalPolicy: RemovalPolicy.DESTROY };
+const DELETING = { config: { 'delete.topic.enable': 'true' } };
 const NO_GUARANTEES = { survives: Failure.NONE, keepsAcknowledgedWrites: false, servesDuringMaintenance: false };
 const NOT_RETAINED = {
   storage: DataStorage.persistent(Size.gibibytes(10), { retain: false }),
@@ -45,17 +46,20 @@ describe.each([
   });
 
   test('a topic is deleted after an apply with DESTROY', () => {
-    const destroyable = manifests({ operator }, DESTROY);
-    expect(compareManifests(manifests({ operator }), destroyable)).toContainEqual(
+    const destroyable = manifests({ operator, ...DELETING }, DESTROY);
+    expect(compareManifests(manifests({ operator, ...DELETING }), destroyable)).toContainEqual(
       finding('kept', /can delete its data/),
     );
-    expect(compareManifests(destroyable, manifests({ operator }, 'removed'))).toEqual([
+    expect(compareManifests(destroyable, manifests({ operator, ...DELETING }, 'removed'))).toEqual([
       finding('removed-state', /with all its records.*RETAIN before you remove it/),
     ]);
   });
 
   test('a topic is protected from the apply on', () => {
-    const findings = compareManifests(manifests({ operator }, DESTROY), manifests({ operator }));
+    const findings = compareManifests(
+      manifests({ operator, ...DELETING }, DESTROY),
+      manifests({ operator, ...DELETING }),
+    );
     expect(findings).toContainEqual(finding('kept', /once this is applied, it keeps its data/));
     expect(findings.filter(({ judged }) => judged === false)).toEqual([]);
   });
@@ -77,8 +81,28 @@ test('a removed Strimzi cluster keeps what its volumes and its operator need, an
     'KafkaTopic',
   ]);
   const findings = compareManifests(deployedByArgoCd(manifests({})), []);
-  expect(findings).toContainEqual(finding('kept', /Its nodes keep running.*KafkaTopics first/));
+  expect(findings).toContainEqual(finding('kept', /Its nodes keep running.*To delete it/));
   expect(findings.map(({ rule }) => rule)).not.toContain('change/removed-state');
+});
+
+describe('when kubectl deletes the resources of Strimzi', () => {
+  const WITHOUT_FINALIZERS = [{ name: 'STRIMZI_USE_FINALIZERS', value: 'false' }];
+  const KEPT_CA = { generateSecretOwnerReference: false };
+
+  test.each<[string, Partial<KafkaClusterProps>, unknown[]]>([
+    ['Kafka keeps the topics, and the CAs stay', {}, ['false', WITHOUT_FINALIZERS, KEPT_CA, KEPT_CA]],
+    ['a cluster that allows it deletes its topics', DELETING, ['true', undefined, KEPT_CA, KEPT_CA]],
+    ['nothing stays without retain', { controllers: 3, ...NOT_RETAINED }, Array(4).fill(undefined)],
+  ])('%s', (_, props, fields) => {
+    const { kafka, entityOperator, clusterCa, clientsCa } = declare(props).object('Kafka', 'events').spec;
+    const { env } = entityOperator.template.topicOperatorContainer;
+    expect([kafka.config['delete.topic.enable'], env, clusterCa, clientsCa]).toEqual(fields);
+  });
+
+  test('DESTROY is refused until the cluster allows it', () => {
+    expect(() => manifests({}, DESTROY)).toThrow("config: { 'delete.topic.enable': 'true' }");
+    expect(keptKinds(manifests(DELETING, DESTROY))).not.toContain('KafkaTopic');
+  });
 });
 
 test('ephemeral brokers on Strimzi are pruned, although the controllers have volumes', () => {

@@ -56,6 +56,7 @@ export function declare({ hasListeners, lacksTopics, lacksLegacyUser }: StrimziD
       watches: [NAMESPACE],
     }),
     combined: true,
+    config: { 'delete.topic.enable': 'true' },
     resources: { memory: { request: Size.mebibytes(768), limit: Size.gibibytes(1) } },
     pods: { nodeAffinity: [{ key: 'kubernetes.io/hostname', operator: 'In', values: [NODE] }] },
     ...(hasListeners && LISTENER_PROPS),

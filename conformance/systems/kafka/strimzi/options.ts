@@ -2,11 +2,12 @@
 import { ANONYMOUS_PORT, Client, CLUSTER, declare, NAMESPACE, NODE, PASSWORD_PORT } from './declaration';
 import { PATIENCE_SECONDS, StrimziWorld } from './world';
 import { status } from '../../../harness/commands';
-import { documentedCommands, runCommands } from '../../../harness/documented';
+import { commandsOfPage, runCommands } from '../../../harness/documented';
 import { expected } from '../../../harness/guarantees/broken';
 import { secondApply } from '../../../harness/guarantees/second-apply';
 import { poll } from '../../../harness/poll';
 import { Figures, seconds } from '../../../harness/record';
+import { UNINSTALL } from '../../../tasks/commands';
 
 const RECORDS = 1000;
 const GRANTED = `--bootstrap-server ${CLUSTER}:9092 --command-config /etc/kafka/${CLUSTER}/config/client.properties`;
@@ -121,7 +122,8 @@ export async function removeClusterAndRevert(world: StrimziWorld): Promise<Figur
 
 export async function deleteCluster(world: StrimziWorld): Promise<Figures> {
   await world.sync([]);
-  const commands = documentedCommands('kafka/strimzi.md', 'Remove or delete the cluster');
+  const [deleteTopics] = commandsOfPage('kafka/strimzi.md').filter((one) => one.includes('strimzi.io/cluster='));
+  const commands = `${deleteTopics}\n${UNINSTALL.deleteObjects.replace('=db', `=${CLUSTER}`)}`;
   await runCommands(world.cluster, commands.replace(/-n shop/g, `-n ${NAMESPACE}`));
   const all = (kind: string) => ({ apiVersion: 'v1', kind, namespace: NAMESPACE });
   await world.api.until('all pods are gone', all('Pod'), (pods) => pods.length === 0, PATIENCE_SECONDS);

@@ -73,7 +73,7 @@ export const STRIMZI: CatalogueEntry = {
   chosenImagesByKind: { 'kafka.strimzi.io/Kafka': 'all its pods' },
   deletionEffects: [
     'a CRD: every cluster, topic and user of its kind is deleted; PVCs stay unless their pool has deleteClaim: true',
-    'the operator: clusters continue, but nothing is repaired or renewed; a KafkaTopic that is deleted later waits for its finalizer, so delete topics first',
+    'the operator: clusters continue, but nothing is repaired or renewed; if its cluster deletes topics, a KafkaTopic waits for its finalizer',
   ],
   checkedVersions: ['1.2.0'],
 };

@@ -3,7 +3,9 @@ import { operations } from './operations';
 import { strimziAccess, podConnections } from './render/access';
 import { strimziCluster } from './render/cluster';
 import { topicResource, userResource } from './render/contents';
+import { brokerComponent } from './render/kafka';
 import { createdSecrets } from './render/names';
+import { checkRemovalPolicy } from './render/retention';
 import { Duty } from '../../../core/plan';
 import { CustomWorkload, OperatorBehavior } from '../../../operators/custom-resources/custom-workload';
 import { retainsData, withPruneProtection } from '../../../operators/custom-resources/prune-protection';
@@ -37,6 +39,7 @@ export function strimziRenderer(path: string, operator: IInstalledOperator, drai
       registerManagingOperator(scope, operator, plan.namespaceName);
       let maxTopicCopies = 0;
       const content: typeof topicResource = (cluster, declared) => {
+        checkRemovalPolicy(path, cluster, brokerComponent(cluster), declared);
         maxTopicCopies = Math.max(maxTopicCopies, declared.copies ?? 0);
         return topicResource(cluster, declared);
       };

@@ -59,3 +59,15 @@ test.each([
   prepare('broker', 0);
   expect(run(script, argument, member.path('server.properties')).stdout).toMatch(/^runs with /);
 });
+
+test.each([
+  ['with data', 'version=1\ncluster.id=-stored\n', '-stored'],
+  ['without data', '', 'new'],
+])('Strimzi formats a volume %s with the right cluster ID', (_, meta, id) => {
+  prepare('broker', 119);
+  member.write('data-1/log/meta.properties', meta);
+  const options = ['-r=4.3', `-c=${member.path('server.properties')}`, '-g'];
+  expect(run('kafka-storage.sh', 'format', '-t=new', ...options).stdout).toBe(
+    `runs with format -t=${id} ${options.join(' ')}\n`,
+  );
+});

@@ -2,15 +2,16 @@
 import { annotationOf, groupKindOf, KubeObject, objectNameOf } from '../../../../core/manifests/kube-object';
 import { SYNC_OPTIONS } from '../../../../core/manifests/sync-options';
 import { isLibraryObject } from '../../../../render/builtin/library-objects';
+import { TOPIC_DELETION } from '../../identity';
 
 export function describeDeletedTopic(object: KubeObject, topicName: string): string {
-  const loss = `the topic ${topicName} is deleted in Kafka, with all its records: keep it`;
+  const loss = `the topic ${topicName} is deleted in Kafka, with all its records, unless the cluster has ${TOPIC_DELETION}=false: keep it`;
   if (!isLibraryObject(object) || annotationOf(object, SYNC_OPTIONS)?.includes('Prune=false')) return loss;
   return `${loss}, or apply it with RemovalPolicy.RETAIN before you remove it, because tools read the protection from the applied object`;
 }
 
 export function describeKeptTopic(object: KubeObject, topicName: string): string {
-  const kept = `The topic ${topicName} keeps its records while its cluster exists. To delete them, run ${formatDeleteCommand(object)}`;
+  const kept = `The topic ${topicName} keeps its records while its cluster exists. To delete them, run ${formatDeleteCommand(object)} while the cluster has ${TOPIC_DELETION}=true`;
   if (!isLibraryObject(object)) return kept;
   return `${kept}, or apply the topic with RemovalPolicy.DESTROY before you remove it`;
 }

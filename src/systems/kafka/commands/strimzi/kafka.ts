@@ -22,7 +22,7 @@ export const KAFKA_KIND: KnownKind = {
       : '; its CAs are deleted, and clients do not trust new ones') +
     ': keep it, or apply its protection from pruning before you remove it',
   describeKept: () =>
-    'Its nodes keep running, with their PVCs and CAs, but removed users lose access. To delete it, delete its KafkaTopics first, then this resource, its pools and their PVCs',
+    'Its nodes keep running, with their PVCs and CAs, but removed users lose access. To delete it, delete this resource, its pools, its KafkaTopics and its PVCs',
   // A cluster that is added while another one is removed is taken for its successor, which starts without data.
   identity: () => 'cluster',
   isReplacedBy,

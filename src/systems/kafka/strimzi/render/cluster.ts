@@ -26,8 +26,8 @@ export function strimziCluster(
   checkPlan(path, version, plan);
   checkStrimziNames(path, plan);
   const pools = plan.components.map((component) => nodePool(path, plan, component));
-  // Only the status of the Kafka resource and of its pools has the cluster ID and the node IDs that the volumes need.
-  // The Kafka resource also owns the CAs and the brokers' NetworkPolicy.
+  // Only the status of the pools has the node IDs that the volumes need, and the Kafka resource owns the brokers'
+  // NetworkPolicy.
   const protect = (manifest: Manifest) => withPruneProtection(retainsData(plan), manifest);
   return [
     ...[freeSpaceScripts(plan), ...pools].map(protect),

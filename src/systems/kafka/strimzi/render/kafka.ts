@@ -4,6 +4,7 @@ import { metricsConfig } from './metrics';
 import { API_VERSION, nodeRoles } from './node-pool';
 import { containerTemplate, podTemplateAdditions } from './pods';
 import { autoRebalance } from './rebalance';
+import { certificateAuthority, topicOperatorVariables, withKeptTopics } from './retention';
 import { resolveStrimziConfig } from './settings';
 import { ComponentPlan, Credentials, Domain, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
@@ -87,13 +88,15 @@ export function kafkaResource(
     kind: 'Kafka',
     metadata: objectMetadata(plan, plan.name, undefined, guaranteesAnnotation(plan)),
     spec: {
+      clientsCa: certificateAuthority(plan),
+      clusterCa: certificateAuthority(plan),
       cruiseControl: hasCruiseControl(plan)
         ? Lazy.any({ produce: () => cruiseControl(plan, brokers, topicCopies()) })
         : undefined,
       entityOperator: entityOperator(plan, brokers),
       kafka: {
         authorization: authorization(plan),
-        config: orNone(resolveStrimziConfig(path, brokers.settings ?? {})),
+        config: orNone(resolveStrimziConfig(path, withKeptTopics(plan, brokers))),
         listeners: strimziListeners(path, version, plan),
         metadataVersion: plan.stateVersion,
         metricsConfig: metricsConfig(plan),
@@ -129,7 +132,7 @@ export function hasCruiseControl(plan: WorkloadPlan): boolean {
   return brokerComponent(plan).replicas > 1;
 }
 
-function brokerComponent(plan: WorkloadPlan): ComponentPlan {
+export function brokerComponent(plan: WorkloadPlan): ComponentPlan {
   return plan.components.find((component) => nodeRoles(plan, component).includes('broker'))!;
 }
 
@@ -156,7 +159,7 @@ function entityOperator(plan: WorkloadPlan, component: ComponentPlan): any {
   return {
     template: {
       pod: helperPod(plan, component),
-      topicOperatorContainer: helperContainer(plan, component),
+      topicOperatorContainer: helperContainer(plan, component, topicOperatorVariables(plan, component)),
       userOperatorContainer: helperContainer(plan, component),
     },
     topicOperator: { resources: withContainerLimits(plan.site, resourceRequirements(ENTITY_OPERATOR_RESOURCES)) },
@@ -165,8 +168,13 @@ function entityOperator(plan: WorkloadPlan, component: ComponentPlan): any {
 }
 
 /** Returns the container template for the entity operator and Cruise Control. */
-function helperContainer({ site }: WorkloadPlan, { pod }: ComponentPlan): object {
-  return containerTemplate(helperPodOptions(site, pod));
+function helperContainer(
+  { site }: WorkloadPlan,
+  { pod }: ComponentPlan,
+  variables: Record<string, string> = {},
+): object {
+  const options = helperPodOptions(site, pod);
+  return containerTemplate({ ...options, environment: { ...options.environment, ...variables } });
 }
 
 /**
