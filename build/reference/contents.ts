@@ -48,8 +48,8 @@ export const PAGES: Page[] = [
   COMMON,
 ];
 
-/** It is in the catalogue because it imports the systems, and is no operator. */
-const SHARED_USER = 'src/catalogue/shared-user.ts';
+/** They are in the catalogue because they import systems, and are no operators. */
+const COMMON_FILES = ['src/catalogue/generated-secret.ts', 'src/catalogue/shared-user.ts'];
 
 /** Classes for the authors of engines. */
 const FOR_AUTHORS = ['DataCluster'];
@@ -92,7 +92,7 @@ export function shownTypes(types: Types): Type[] {
 
 /** Returns the pages that show a type. */
 export function pagesOf({ locationInModule: { filename } }: Type): Page[] {
-  if (filename === SHARED_USER) return [COMMON];
+  if (COMMON_FILES.includes(filename)) return [COMMON];
   const pages = PAGES.filter(({ folders }) => folders.some((folder) => filename.startsWith(`src/${folder}/`)));
   return pages.length > 0 ? pages : [COMMON];
 }

@@ -1,2 +1,3 @@
+export * from './generated-secret';
 export * from './shared-user';
 export * from './vendored-operator';

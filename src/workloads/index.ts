@@ -2,6 +2,7 @@ export * from './batch';
 export * from './cluster';
 export * from './files/training-files';
 export * from './grantees/pod-security';
+export * from './keys/random-value';
 export * from './store/object-store';
 export * from './store/store-grant-options';
 export * from './stream';

@@ -21,9 +21,10 @@ import { at, asMap } from '../../core/manifests/value';
 import { isLibraryObject } from '../../render/builtin/library-objects';
 import { INSTANCE_LABEL } from '../../render/builtin/names';
 import { findCondition, isConditionTrue } from '../../support/model/read/health';
-import { readReferences, Reference } from '../../support/model/read/references';
+import { readReferences, Reference } from '../../core/manifests/references';
 import { valueOrUndefined } from '../cluster/lists';
 import { findSecretCreators } from '../model/read/created-secrets';
+import { isKeysJob, RESTORE_KEYS } from '../model/read/generated-secrets';
 
 /** The kinds whose fields with such names describe other Secrets, or some that a controller creates. */
 const IGNORED_KINDS = [
@@ -66,7 +67,9 @@ function finishedJobFindings(requirements: ManifestRequirements, facts: Prefligh
         outcome: 'failed',
         text: `the Secret ${namespace}/${name} does not exist, and the Job ${job} has completed, so it won't create it`,
         objects: objectReferences(object),
-        fix: `run kubectl delete -n ${namespace} job ${job} before you apply; it then creates a new password`,
+        fix: isKeysJob(creators[0])
+          ? RESTORE_KEYS
+          : `run kubectl delete -n ${namespace} job ${job} before you apply; it then creates a new password`,
       },
     ];
   });

@@ -11,13 +11,14 @@ import { KubeObject, labelOf, namespaceOf, objectNameOf } from '../../core/manif
 import { at } from '../../core/manifests/value';
 import { isLibraryObject } from '../../render/builtin/library-objects';
 import { INSTANCE_LABEL, NAME_LABEL } from '../../render/builtin/names';
+import { isKeysJob } from '../model/read/generated-secrets';
 
 /** The component of the Job that starts a batch job after another one. */
 const STARTER = 'wait';
 
 /** Whether an object runs the servers or the work of its construct, and not a task such as a backup. */
 export function isMainWorkload(object: KubeObject): boolean {
-  if (object.apiVersion === 'apps/v1') return true;
+  if (object.apiVersion === 'apps/v1' || isKeysJob(object)) return true;
   const shape = findConstructOf(object);
   if (isSupporting(object) || shape?.type === 'data') return false;
   if (object.apiVersion !== 'batch/v1') return true;

@@ -14,6 +14,7 @@ import { groupByKeys } from '../../core/manifests/lookups';
 import { isLibraryObject } from '../../render/builtin/library-objects';
 import { ConstructSupport } from '../../support/system-support';
 import { findSecretCreators } from '../model/read/created-secrets';
+import { isKeysJob, RESTORE_KEYS } from '../model/read/generated-secrets';
 import { isPodReady } from '../model/read/running';
 
 const APPLY_AGAIN = 'apply the manifests again';
@@ -40,6 +41,7 @@ function needProblems(need: Need, view: ClusterView): StatusProblem[] {
   // a controller or a pending Job is about to create it, and has its own findings
   const jobs = findFinishedCreators(name, witness, view);
   if (jobs.length === 0) return [];
+  if (isKeysJob(jobs[0])) return [{ ...problem, next: RESTORE_KEYS }];
   const next = `restore it from a copy; for a new password, which the running pods don't have, ${rerunJobsStep(jobs, view)}`;
   return [{ ...problem, next }];
 }

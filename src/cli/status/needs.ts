@@ -28,7 +28,7 @@ import { INSTANCE_LABEL } from '../../render/builtin/names';
 import { NeededObject } from '../../support/model/live';
 import { isConditionTrue, resourceHealth } from '../../support/model/read/health';
 import { Inventory } from '../../support/model/read/inventory';
-import { readReferences } from '../../support/model/read/references';
+import { readReferences } from '../../core/manifests/references';
 import { selectorMatches, toLabels } from '../../support/model/read/selectors';
 import { readDeclaredGuarantees } from '../model/read/declared-guarantees';
 

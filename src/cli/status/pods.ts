@@ -17,6 +17,7 @@ import { isZoneKey } from '../../support/model/read/selectors';
 import { formatShortList } from '../../support/model/words';
 import { NODES, STORAGE_CLASSES } from '../cluster/lists';
 import { findSecretCreator } from '../model/read/created-secrets';
+import { isKeysJob, RESTORE_KEYS } from '../model/read/generated-secrets';
 import { findNodeOfPod } from '../model/read/running';
 import { selectableZones, zonesOfNodes } from '../model/read/zones';
 
@@ -233,7 +234,7 @@ function findSecretCause(pod: KubeObject, message: string = '', view: ClusterVie
   if (jobs.length > 0 && (isMissing || hasOutlasted(jobs[0], pod, view))) {
     return {
       text: `waits for the Secret ${name}, but the Job ${objectNameOf(jobs[0]).name} that creates it has completed`,
-      next: rerunJobsStep(jobs, view),
+      next: isKeysJob(jobs[0]) ? RESTORE_KEYS : rerunJobsStep(jobs, view),
       isFinal: isMissing,
     };
   }

@@ -16,9 +16,10 @@ import { BACKUP_TASK, DRILL_TASK } from '../../render/backup-schedules';
 import { isLibraryObject } from '../../render/builtin/library-objects';
 import { COMPONENT_LABEL } from '../../render/builtin/names';
 import { BackupRun, Backups, LiveDefinition } from '../../support/model/live';
-import { readReferences } from '../../support/model/read/references';
+import { readReferences } from '../../core/manifests/references';
 import { formatShortList } from '../../support/model/words';
 import { readJobListVariable } from '../model/read/created-secrets';
+import { isKeysJob } from '../model/read/generated-secrets';
 
 type RunbookPages = Partial<LiveDefinition['runbooks']>;
 
@@ -121,6 +122,7 @@ function describePendingEffect(job: KubeObject, objects: readonly KubeObject[], 
       ? ', and an empty volume waits for its search for backups'
       : '; it has searched the store, and waits until the cluster serves';
   }
+  if (isKeysJob(job)) return ', so its Secret may lack keys';
   const revoked = readJobListVariable(job, 'REVOKED', view.inventory);
   if (revoked.length === 0) return ', so changes and revocations may be pending';
   return `, so changes and ${formatCount(revoked.length, 'revocation')} may be pending (${formatShortList(revoked)})`;

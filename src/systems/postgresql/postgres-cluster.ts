@@ -22,6 +22,7 @@ import {
 } from './identity';
 import { resolveImportSource } from './import/source';
 import { importTask } from './import/task';
+import { declaredKeyRecordServer, KeyRecordServer } from './key-record';
 import { IPostgresCluster } from './postgres-cluster-interface';
 import { PostgresDatabase, PostgresDatabaseOptions } from './postgres-database';
 import { PostgresEngine } from './postgres-engine';
@@ -135,6 +136,7 @@ export class PostgresCluster extends DataCluster implements IPostgresCluster {
   private readonly captures: Captures;
   private readonly databases: PostgresDatabase[] = [];
   private readonly endpoints: Endpoints;
+  private readonly keyRecordServer: KeyRecordServer;
   private readonly props: PostgresClusterProps;
   private readonly roleNames = new RoleNames(this.node.path);
   private readonly server: SessionContext;
@@ -152,6 +154,7 @@ export class PostgresCluster extends DataCluster implements IPostgresCluster {
     const hasOperator = props.operator !== undefined;
     this.host = dnsName(plan.site, serviceHostName(plan, props.pooler ? POOLER : PRIMARY));
     this.props = props;
+    this.keyRecordServer = declaredKeyRecordServer(plan, props.restore !== undefined);
     const addressOf = (suffix: string) => ({
       ...this.address,
       host: dnsName(plan.site, serviceHostName(plan, suffix)),
@@ -278,6 +281,7 @@ export class PostgresCluster extends DataCluster implements IPostgresCluster {
         keepsAcknowledgedWrites,
         withoutTransactions: preparesTransactions ? undefined : NO_PREPARED_TRANSACTIONS,
         users: this.users,
+        keyRecordServer: this.keyRecordServer,
         captures: this.captures,
         addGroup: (group) => {
           this.roleNames.addGroup(group, name);

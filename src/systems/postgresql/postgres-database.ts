@@ -4,6 +4,7 @@ import { defaultEndpoint, endpointAddress, EndpointAddress, endpointChooser, End
 import { PostgresAdoption } from './existing/adoption/postgres-adoption';
 import { ownerRole, readerRole, writerRole } from './identity';
 import { PostgresImport } from './import/postgres-import';
+import { keyRecord, KeyRecordServer } from './key-record';
 import { PostgresEndpoint, PostgresGrantOptions } from './postgres-grant-options';
 import { PostgresSchema } from './postgres-schema';
 import { PostgresUser } from './postgres-user';
@@ -15,6 +16,7 @@ import { FlowClient, FlowConnection, SinkUse } from '../../core/flow/flow-client
 import { ClusterUsers } from '../../workloads/cluster/clients/cluster-users';
 import { databaseFlow } from '../../workloads/cluster/clients/database-flow';
 import { resolveUrlDialect } from '../../workloads/cluster/clients/url';
+import { KeyRecord } from '../../workloads/keys/keys-task';
 
 /**
  * Options of a database.
@@ -87,6 +89,7 @@ interface DatabaseContext {
    */
   readonly withoutTransactions?: { readonly because: string; readonly change: string };
   readonly users: ClusterUsers<PostgresUser>;
+  readonly keyRecordServer: KeyRecordServer;
   readonly captures: { add(database: PostgresDatabase, reader: CaptureReader): CaptureConnection };
   /** @throws if a grant asks for connections without TLS, and the server accepts none */
   checkPlaintext(options: PostgresGrantOptions): void;
@@ -205,6 +208,12 @@ export class PostgresDatabase implements ISource, ISink, ICaptureSource {
   /** @internal */
   public _connectSink(client: FlowClient, use?: SinkUse): FlowConnection {
     return this.withOptions({})._connectSink(client, use);
+  }
+
+  /** Connects the Job of a `GeneratedSecret`, which records its keys here. @internal */
+  public _connectKeyRecord(job: IConstruct, variablePrefix: string): KeyRecord {
+    this.grantReadWrite(job, { endpoint: PostgresEndpoint.PRIMARY, variablePrefix });
+    return keyRecord(this.context.keyRecordServer, this._options, variablePrefix);
   }
 
   /** @internal */

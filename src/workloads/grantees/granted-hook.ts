@@ -1,8 +1,10 @@
 import { ApiObject, Chart } from 'cdk8s';
+import { IConstruct } from 'constructs';
 import { warn } from '../../core/guarantees/message';
 import { addValidation } from '../../core/guarantees/validation';
 import type * as k8s from '../../core/manifests/k8s';
 import { podTemplatesIn } from '../../core/manifests/pod-specs';
+import { readReferences } from '../../core/manifests/references';
 import { asItems, asMap } from '../../core/manifests/value';
 import { MANAGED_BY_LABEL, MANAGED_BY_VALUE } from '../../render/builtin/names';
 
@@ -35,8 +37,16 @@ const PHASES: Record<string, string> = {
   'post-delete': 'PostDelete',
 };
 
-const SEPARATE_CHART_REMEDY =
-  'move the workload to a chart of its own in the namespace of the cluster, and deploy both with a GitOpsLayout';
+const WITH_LAYOUT = 'and deploy both with a GitOpsLayout';
+
+/** What a hook needs. */
+interface HookNeed {
+  readonly what: string;
+  /** Whether the hook's own Application may apply it. */
+  isInSameSync(): boolean;
+  /** The fix that lets the hook run before the other workloads. */
+  readonly toKeepOrder: string;
+}
 
 /** For each chart of a `GitOpsLayout`, whether its tool runs hooks. */
 const runsHooks = new WeakMap<Chart, boolean>();
@@ -51,39 +61,60 @@ export function markDeployedSeparately(chart: Chart, toolRunsHooks: boolean): vo
  * and its layout are known.
  */
 export function unblockHookAtSynthesis(object: ApiObject): void {
-  addValidation(object, () => {
-    const problem = unblockHook(object);
-    if (problem) warn('grant/hook-order', { path: object.node.path, what: 'hook', ...problem });
+  addValidation(object, () =>
+    unblockHook(object, {
+      what: 'the objects of its grant',
+      isInSameSync: () => needsObjectsOfSameSync(object),
+      toKeepOrder: `move the workload to a chart of its own in the namespace of the cluster, ${WITH_LAYOUT}`,
+    }),
+  );
+}
+
+/** Does the same for the hooks that read the Secret of a `GeneratedSecret`. */
+export function unblockHooksThatRead(generator: IConstruct, secretName: string, namespaceName: string): void {
+  addValidation(generator, () => {
+    const chart = Chart.of(generator);
+    const hooks = generator.node.root.node.findAll().filter(ApiObject.isApiObject).filter(isHook);
+    for (const hook of hooks.filter(({ metadata }) => (metadata.namespace ?? namespaceName) === namespaceName)) {
+      if (!readReferences(hook.toJson().spec).some(({ kind, name }) => kind === 'Secret' && name === secretName))
+        continue;
+      unblockHook(hook, {
+        what: `the Job that generates the Secret ${secretName}`,
+        isInSameSync: () => !runsHooks.has(hook.chart) || (runsHooks.get(chart) === true && hook.chart === chart),
+        toKeepOrder: `move ${generator.node.path} to another chart in this namespace, ${WITH_LAYOUT}`,
+      });
+    }
   });
 }
 
-/**
- * Moves a Helm hook that needs its grant from the phase PreSync to Sync, and resets a blocking sync wave. Returns the
- * warning, if there is one.
- */
-function unblockHook(object: ApiObject): { problem: string; change: string } | undefined {
+/** Moves a Helm hook with such a need from the phase PreSync to Sync, resets a blocking sync wave, and warns. */
+function unblockHook(object: ApiObject, need: HookNeed): void {
+  const call = { path: object.node.path, what: 'hook' };
   const annotations = annotationsOf(object);
   const argoCdPhases = splitCommaList(annotations[ARGO_CD_HOOK]);
   const phases =
     argoCdPhases.length > 0
       ? argoCdPhases
       : splitCommaList(annotations[HELM_HOOK]).flatMap((hook) => PHASES[hook] ?? []);
-  const runsBeforeGrant = phases.includes(PRE_SYNC) && needsObjectsOfSameSync(object);
-  if (runsBeforeGrant && argoCdPhases.length > 0) {
-    return {
-      problem: 'Argo CD runs a PreSync hook before it applies the objects of its grant, so the first sync never ends',
-      change: `write the annotation ${ARGO_CD_HOOK}: ${SYNC}, or ${SEPARATE_CHART_REMEDY}`,
-    };
+  const runsTooEarly = phases.includes(PRE_SYNC) && need.isInSameSync();
+  if (runsTooEarly && argoCdPhases.length > 0) {
+    warn('grant/hook-order', {
+      ...call,
+      problem: `Argo CD runs a PreSync hook before it applies ${need.what}, so the first sync never ends`,
+      change: `write the annotation ${ARGO_CD_HOOK}: ${SYNC}, or ${need.toKeepOrder}`,
+    });
+    return;
   }
-  const runsWithGrant = runsBeforeGrant || (argoCdPhases.includes(SYNC) && needsObjectsOfSameSync(object));
-  if (runsWithGrant && hasBlockingWave(annotations)) object.metadata.addAnnotation(SYNC_WAVE, '0');
-  if (!runsBeforeGrant) return undefined;
+  const runsWithNeed = runsTooEarly || (argoCdPhases.includes(SYNC) && need.isInSameSync());
+  if (runsWithNeed && hasBlockingWave(annotations)) object.metadata.addAnnotation(SYNC_WAVE, '0');
+  if (!runsTooEarly) return;
   const converted = new Set(phases.map((phase) => (phase === PRE_SYNC ? SYNC : phase)));
   object.metadata.addAnnotation(ARGO_CD_HOOK, [...converted].join(','));
-  return {
-    problem: `it needs the objects of its grant, so Argo CD runs it together with the other workloads and not before them, as kubectl and Flux do. Hooks without a grant run before it`,
-    change: `to accept that, write the annotation ${ARGO_CD_HOOK}: ${SYNC}. To keep the order, ${SEPARATE_CHART_REMEDY}`,
-  };
+  warn('grant/hook-order', {
+    ...call,
+    problem: `it needs ${need.what}, so Argo CD runs it together with the other workloads and not before them, as kubectl and Flux do. Hooks without a grant run before it`,
+    change: `to accept that, write the annotation ${ARGO_CD_HOOK}: ${SYNC}. To keep the order, ${need.toKeepOrder}`,
+  });
 }
 
 /**

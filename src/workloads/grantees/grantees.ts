@@ -72,7 +72,8 @@ function manifestGrantee(object: ApiObject, { node }: IConstruct): Grantee {
   );
 }
 
-function registerGrantee(grantee: Grantee): Grantee {
+/** Lets the construct of a grantee take grants. */
+export function registerGrantee(grantee: Grantee): Grantee {
   granteeByConstruct.set(grantee.construct, grantee);
   if (grantee.object) unblockHookAtSynthesis(grantee.object);
   return grantee;

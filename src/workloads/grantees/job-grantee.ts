@@ -2,7 +2,7 @@ import { Chart } from 'cdk8s';
 import { INetworkPolicyPeer } from 'cdk8s-plus-27';
 import { GrantedFolder, GrantedValue, Grantee, GranteeContainer } from './grantee';
 import { rightsOfWorkload } from './workload-rights';
-import { ComponentPlan, PodOptions, SecretMountPlan, SitePlan } from '../../core/plan';
+import { ComponentPlan, PodOptions, SecretMountPlan, SitePlan, TaskPlan } from '../../core/plan';
 import { withoutShadowedVariables } from '../../core/platform/defaults';
 import { variableNames } from '../../core/props/pod';
 import { addAccessRecord, recordMetadata } from '../../render/access-record';
@@ -84,7 +84,10 @@ function declaredVariableNames(site: SitePlan, { environment, secretVariables = 
   return [...Object.keys(environment ?? {}), ...secretVariables.map(({ name }) => name), ...variableNames(ownPod)];
 }
 
-function withFolder(component: ComponentPlan, { volumeName: name, path, source }: GrantedFolder): ComponentPlan {
+export function withFolder<Part extends ComponentPlan | TaskPlan>(
+  component: Part,
+  { volumeName: name, path, source }: GrantedFolder,
+): Part {
   if ('configMapName' in source) {
     return { ...component, configMaps: [...(component.configMaps ?? []), { name, path, ...source }] };
   }
@@ -94,7 +97,10 @@ function withFolder(component: ComponentPlan, { volumeName: name, path, source }
   return { ...component, secrets: [...(component.secrets ?? []), { name, path, ...source }] };
 }
 
-function withVariable(component: ComponentPlan, [name, value]: [string, GrantedValue]): ComponentPlan {
+export function withVariable<Part extends ComponentPlan | TaskPlan>(
+  component: Part,
+  [name, value]: [string, GrantedValue],
+): Part {
   const { environment, secretVariables } = withoutVariable(name, component);
   const pod = component.pod && { ...component.pod, ...withoutVariable(name, component.pod) };
   if (typeof value === 'string') {

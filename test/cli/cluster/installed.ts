@@ -3,7 +3,7 @@ import { hoursAgo } from './fake-cluster';
 import { Platform } from '../../../src';
 import { KubeObject } from '../../../src/core/manifests/kube-object';
 import { Fields } from '../../../src/core/manifests/value';
-import { readReferences } from '../../../src/support/model/read/references';
+import { readReferences } from '../../../src/core/manifests/references';
 import { node } from '../model/running';
 
 export const ZONES = ['zone-a', 'zone-b', 'zone-c'];

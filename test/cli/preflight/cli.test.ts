@@ -1,8 +1,11 @@
 import { readdirSync, readFileSync } from 'fs';
 import { join } from 'path';
 import { App, Chart } from 'cdk8s';
+import { Deployment } from 'cdk8s-plus-27';
 import {
   Certificates,
+  GeneratedSecret,
+  RandomValue,
   Platform,
   PostgresCluster,
   PostgresVersion,
@@ -25,6 +28,11 @@ import { CLOUDNATIVE_PG, KAFKA, POSTGRES, VALKEY } from '../status/programs';
 
 const folders = new Folders();
 afterAll(() => folders.remove());
+
+const WITH_KEYS = manifestsOf((chart) => {
+  const { secret } = new GeneratedSecret(chart, 'keys', { keys: { key: RandomValue.hex(32) }, encrypts: [] });
+  new Deployment(chart, 'web', { containers: [{ image: 'web:1', envVariables: { KEY: secret.envValue('key') } }] });
+});
 
 function controller(name: string, image: string, env: Fields[] = []): KubeObject {
   const spec = { template: { spec: { containers: [{ image, env }] } } };
@@ -265,6 +273,12 @@ test.each<[string, KubeObject[], (cluster: FakeCluster) => unknown, RegExp]>([
     POSTGRES,
     (c) => c.remove('Secret'),
     /^failed secrets: the Secret shop\/web-password does not exist .*passwordSecret/,
+  ],
+  [
+    'the Secret of a GeneratedSecret was deleted',
+    WITH_KEYS,
+    (c) => c.objects.push(...installed(WITH_KEYS).filter(({ kind }) => kind === 'Job')),
+    /^failed secrets: the Secret shop\/keys does not exist, .* -> restore it from your copy/m,
   ],
   [
     'the Job that creates a missing password has completed in an earlier install',

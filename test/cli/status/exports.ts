@@ -3,7 +3,7 @@ import { findSystems } from '../../../src/cli/model/read/find';
 import { groupKindOf, KubeObject } from '../../../src/core/manifests/kube-object';
 import { asMaps, Fields } from '../../../src/core/manifests/value';
 import { Inventory } from '../../../src/support/model/read/inventory';
-import { readReferences } from '../../../src/support/model/read/references';
+import { readReferences } from '../../../src/core/manifests/references';
 import { FakeCluster, hoursAgo } from '../cluster/fake-cluster';
 import { condition, installed, readyPod, stored, withSecrets } from '../cluster/installed';
 

@@ -12,7 +12,7 @@ import { isStandardKind } from '../../../core/manifests/kinds';
 import { groupKindOf, KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
 import { asMaps, at, scalarText } from '../../../core/manifests/value';
 import { parseImage } from '../../../support/model/read/image';
-import { readReferences } from '../../../support/model/read/references';
+import { readReferences } from '../../../core/manifests/references';
 import { lookUpInNamespaceOf, namespacedIndexKeys } from '../../../support/model/read/selectors';
 import { isWorkload } from '../../model/read/not-judged';
 import { Difference } from '../diff/difference';

@@ -4,7 +4,7 @@
 
 import { KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
 import { asMap, asMaps, at, Fields, scalarText } from '../../../core/manifests/value';
-import { readReferences, Reference } from '../../../support/model/read/references';
+import { readReferences, Reference } from '../../../core/manifests/references';
 import { lookUpInNamespaceOf, namespacedIndexKeys } from '../../../support/model/read/selectors';
 import { NON_DATA_PATH } from '../../../support/model/read/storage';
 import { claimTemplatesOf } from '../../../support/model/read/workload';

@@ -178,4 +178,4 @@ export const CHANGE_RULES: ChangeRule[] = [
 ];
 
 /** The rules for the Job or ConfigMap of a changed task. It is a new object, so only its size can prevent the apply. */
-export const TASK_RULES: ChangeRule[] = [SKIPPED_FILE, DATA_SIZE, APPLY_SIZE, TASK];
+export const TASK_RULES: ChangeRule[] = [SKIPPED_FILE, DATA_SIZE, APPLY_SIZE, KEY, TASK];

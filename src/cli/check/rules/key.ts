@@ -1,10 +1,15 @@
 import { ChangeJudgement, ChangeRule } from './rule-definition';
 import { isEncryptionKeyName } from '../../../catalogue/data-risks';
+import { ABANDONED_VARIABLE } from '../../../core/manifests/generated-keys';
+import { stringifyJson } from '../../../core/manifests/json-text';
 import { formatObjectName, KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
+import { at } from '../../../core/manifests/value';
 import { HIDDEN_VALUE } from '../../../core/secrets/hide-secrets';
 import { readDataEntries } from '../../../support/model/read/setting-sources';
+import { isKeysJob } from '../../model/read/generated-secrets';
 import { Difference } from '../diff/difference';
 import { ManifestDiff } from '../diff/manifest-diff';
+import { findReplacedKeys, ReplacedKey } from '../picture/generated-keys';
 import { findEncryptingReader, findStoringServer } from '../picture/keys';
 import { ChangeClass } from '../risk/change-class';
 import { configDataDifferences } from '../workloads/configuration';
@@ -14,12 +19,17 @@ export const KEY: ChangeRule = {
   class: ChangeClass.TWO_STEPS,
   proves:
     'A value that is named like a key for encrypting or signing, such as `FERNET_KEY` or `SECRET_KEY_BASE`, stays the same. ' +
+    'So does a key of a `GeneratedSecret`. ' +
     'Under Argo CD, a chart generates neither such a key nor the first password of a server with a volume.',
   source: 'Argo CD, Helm, Random Data: https://argo-cd.readthedocs.io/en/stable/user-guide/helm/#random-data',
   judge: (change, remaining, diff) => {
     const { kind, before, after } = change;
     if (!before || !after) return [];
-    if (kind !== 'Secret') return remaining.flatMap(judgeVariable);
+    if (isKeysJob(after)) return remaining.flatMap(judgeAbandoned);
+    if (kind !== 'Secret') {
+      const replaced = findReplacedKeys(before, after, diff);
+      return remaining.flatMap((field) => [...judgeReplaced(field, replaced), ...judgeVariable(field)]);
+    }
     return configDataDifferences(change, remaining).flatMap((field) =>
       before === after ? judgeRegenerated(field, after, diff) : judgeChanged(field, before, after, diff),
     );
@@ -27,7 +37,21 @@ export const KEY: ChangeRule = {
 };
 
 const KEEP_KEY =
-  "keep the value, or encrypt the data again and let this rule through. If a chart generates it, create the Secret yourself, and name it in the chart's existingSecret";
+  "keep the value, or encrypt the data again and let this rule through. If a chart generates it, copy the value into a GeneratedSecret, and name that in the chart's existingSecret";
+
+function judgeAbandoned(field: Difference): ChangeJudgement[] {
+  const [was, is] = [field.was, field.is].map((value) => String(at(value, 'value') ?? value ?? '').split(' '));
+  const isAdded = field.is !== undefined && is.some((fingerprint) => !was.includes(fingerprint));
+  if (!field.path.includes(`[${ABANDONED_VARIABLE}]`) || !isAdded) return [];
+  const remedy = `data that needs an abandoned key can't be read: restore that key instead, or let this rule through`;
+  return [{ ...field, remedy }];
+}
+
+/** The former value is hidden, because it may be the key. */
+function judgeReplaced({ path, was }: Difference, replaced: ReplacedKey[]): ChangeJudgement[] {
+  const key = replaced.find(({ name }) => path.includes(`[${name}]`) || stringifyJson([was]).includes(`"${name}"`));
+  return key ? [{ path, was: HIDDEN_VALUE, is: HIDDEN_VALUE, remedy: key.remedy }] : [];
+}
 
 function judgeVariable({ path, was, is }: Difference): ChangeJudgement[] {
   const [list, name = '', field] = path.slice(-3);
@@ -63,6 +87,6 @@ function judgeRegenerated(field: Difference, secret: KubeObject, diff: ManifestD
   if (!reader) return [];
   const remedy =
     `the chart generates it again at each sync, because lookup finds nothing under Argo CD, and the data of ${formatObjectName(objectNameOf(reader))} needs the old value: ` +
-    "create the Secret yourself, and name it in the chart's existingSecret, or list its data in ignoreDifferences with RespectIgnoreDifferences=true";
+    "copy the value into a GeneratedSecret, and name that in the chart's existingSecret, or list its data in ignoreDifferences with RespectIgnoreDifferences=true";
   return [{ ...field, remedy }];
 }

@@ -39,6 +39,7 @@ function secretsOfJob(job: KubeObject, inventory: Inventory): unknown[] {
     ({ resources, verbs }) => resources?.includes('secrets') && verbs?.includes('patch'),
   );
   return [
+    ...readList('SECRET'),
     ...readList('SECRETS'),
     ...readList('INITIALIZED'),
     ...readList('GENERATED').map((entry) => entry.replace(/^.*=/, '')),

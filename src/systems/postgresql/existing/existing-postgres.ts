@@ -193,6 +193,7 @@ export class ExistingPostgres extends ExistingCluster implements IPostgresCluste
         keepsAcknowledgedWrites,
         withoutTransactions: this.props.preparesTransactions === true ? undefined : NO_PREPARED_TRANSACTIONS,
         users: this.users,
+        keyRecordServer: { image: this.image, runAsUser: JOB_USER, mayHaveData: !this.adminAccess },
         captures: this.captures,
         addGroup: (group) => this.roleNames.addGroup(group, name),
       },

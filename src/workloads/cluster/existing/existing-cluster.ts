@@ -6,22 +6,16 @@ import { resolveGuarantees } from '../../../core/guarantees/guarantees';
 import { refuse } from '../../../core/guarantees/message';
 import { declareRisks } from '../../../core/guarantees/named-violations';
 import { EXISTING_LABEL, ExistingLevel, ExistingMarker, existingMarkerName } from '../../../core/manifests/existing';
-import { replaceImage } from '../../../core/manifests/image-fields';
 import type * as k8s from '../../../core/manifests/k8s';
 import { PlainObject } from '../../../core/manifests/write/plain-object';
 import { ConflictPlan, DestinationPlan, Failure, GuaranteeFacts, TaskPlan, WorkloadPlan } from '../../../core/plan';
-import { resolveSite } from '../../../core/platform/construct-site';
-import { withPlatformDefaults } from '../../../core/platform/defaults';
-import { resolveAcceptedRisks, requireChartNamespace, resolveConstructName } from '../../../core/props/construct';
-import { checkImage, checkImageRegistry } from '../../../core/props/image';
-import { imageName, IMAGES } from '../../../core/props/known-images';
-import { checkPodsProp, IDENTITY_FIELDS, MAIN_POD_FIELDS, refusePodFields } from '../../../core/props/pod';
-import { withResolvedTokens } from '../../../core/props/resolve-tokens';
+import { resolveAcceptedRisks, resolveConstructName } from '../../../core/props/construct';
 import { riskAnnotations } from '../../../render/builtin/annotations/accepted-risks';
 import { BUILTIN_RENDERER } from '../../../render/builtin/builtin-renderer';
 import { workloadLabels } from '../../../render/builtin/names';
 import { registerAdminSecrets } from '../../../render/neighbours';
 import { PlannedWorkload } from '../../../render/planned-workload';
+import { resolveJobsOnlyPlan } from '../../jobs-only-plan';
 import { ClusterUsers, UsersContext } from '../clients/cluster-users';
 import { passwordAuthentication, passwordSecretName, UserCredentials } from '../clients/credentials';
 import { UrlGrantOptions } from '../clients/grant-options';
@@ -78,27 +72,13 @@ export class ExistingCluster extends Construct {
   ) {
     super(scope, id);
     declareRisks(this, props.acceptedRisks);
-    const { path } = this.node;
     const { system } = existing;
     this.clusterName = resolveConstructName(scope, id, 'clusterName', props.clusterName);
-    this.namespaceName = requireChartNamespace(this);
-    const site = resolveSite(this, props.platform);
-    props.platform?.applyTo(this);
-    const { pods, imageRegistry } = withPlatformDefaults(path, site, props);
-    refusePodFields(path, pods, IDENTITY_FIELDS, {
-      problem: 'each Job has a ServiceAccount with its own permissions',
-      change: 'remove it',
-    });
-    refusePodFields(path, props.pods, MAIN_POD_FIELDS, {
-      problem: 'it applies to the pods of servers, and this construct has only Jobs',
-      change: 'remove it',
-    });
-    this.imageRegistry = checkImageRegistry(path, imageRegistry);
+    const { plan, pods, imageRegistry } = resolveJobsOnlyPlan(this, { name: this.clusterName, system }, props);
+    this.namespaceName = plan.namespaceName;
+    this.imageRegistry = imageRegistry;
     this.secretSync = props.secretSync;
-    this.scriptImage =
-      props.scriptImage === undefined
-        ? replaceImage(site.images ?? {}, imageName(IMAGES.bash, this.imageRegistry))
-        : checkImage(path, 'scriptImage', props.scriptImage);
+    this.scriptImage = plan.scriptImage;
     const { survives = Failure.NONE, keepsAcknowledgedWrites = false } = props.guarantees ?? {};
     this.statedGuarantees = resolveGuarantees({ survives, keepsAcknowledgedWrites, servesDuringMaintenance: false });
     const description = {
@@ -108,29 +88,15 @@ export class ExistingCluster extends Construct {
     };
     this.server = new ExistingServer(this, description, props);
     this.basePlan = {
-      name: this.clusterName,
-      namespaceName: this.namespaceName,
-      system,
-      version: 'unknown',
-      // no guarantees, because the rules can't check the members of an existing server
-      guarantees: { survives: Failure.NONE, keepsAcknowledgedWrites: false, servesDuringMaintenance: false },
-      site: withResolvedTokens(this, site),
+      ...plan,
       existing: { encrypted: !this.server.plaintext, hasOtherLogins: existing.hasOtherLogins },
-      scriptImage: this.scriptImage,
-      components: [],
-      groups: [],
-      pdbs: [],
-      endpoints: [],
-      certificates: [],
-      tasks: [],
       acceptedRisks: resolveAcceptedRisks(props.acceptedRisks),
-      conflicts: [],
     };
     const naming = {
       prop: `clusterName '${this.clusterName}'`,
       change: 'give one of them another clusterName, or its chart another namespace',
     };
-    this.workload = new PlannedWorkload(this, this.basePlan, BUILTIN_RENDERER, naming, checkPodsProp(path, pods));
+    this.workload = new PlannedWorkload(this, this.basePlan, BUILTIN_RENDERER, naming, pods);
     if (existing.level === 'manage') registerAdminSecrets(this, this.namespaceName);
     this.addMarker();
     this.addRights = addClusterRecord(this, this.basePlan);

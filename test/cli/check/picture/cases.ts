@@ -89,7 +89,7 @@ export const PICTURE_CASES: Record<string, Case[]> = {
       when: 'a key for encryption gets another value',
       ...keyChange('APP_FERNET_KEY', { key: 'one' }, { key: 'two' }),
       finds: ['stringData.key'],
-      says: ['Deployment shop/web', 'existingSecret'],
+      says: ['Deployment shop/web', 'GeneratedSecret', 'existingSecret'],
     },
     {
       when: 'a key in a variable gets another value',

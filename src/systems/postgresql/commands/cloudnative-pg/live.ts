@@ -15,7 +15,7 @@ import {
 } from '../../../../support/model/live';
 import { findCondition } from '../../../../support/model/read/health';
 import { Inventory } from '../../../../support/model/read/inventory';
-import { readReferences } from '../../../../support/model/read/references';
+import { readReferences } from '../../../../core/manifests/references';
 import { instanceFaults, instanceHealthCheck, POSTGRESQL_LIVE, readScript } from '../live';
 
 const PAGE = 'docs/postgresql/cloudnative-pg.md';

@@ -2,7 +2,7 @@
  * Finds the objects that the fields of a pod template or of a custom resource name.
  */
 
-import { at, isMap, asMaps } from '../../../core/manifests/value';
+import { at, isMap, asMaps } from './value';
 
 /**
  * The fields of pods and of the supported operators that name a Secret, as a text or as a map with `name` or
