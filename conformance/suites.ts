@@ -28,6 +28,7 @@ import { STRIMZI_SUITES } from './systems/kafka/strimzi/suites';
 import { KAFKA_SUITES } from './systems/kafka/suites';
 import { KAFKA_STREAMS_SUITES } from './systems/kafka-streams/suites';
 import { POSTGRESQL_ACCESS_SUITES } from './systems/postgresql/access/suites';
+import { POSTGRESQL_APPLICATION_SUITES } from './systems/postgresql/applications/suites';
 import { POSTGRESQL_CLIENT_SUITES } from './systems/postgresql/clients/suites';
 import { CLOUDNATIVE_PG_SUITES } from './systems/postgresql/cloudnative-pg/suites';
 import { OBSTACLES_SUITE } from './systems/postgresql/obstacles/suite';
@@ -81,6 +82,7 @@ export const SUITES: readonly Suite[] = [
   ...BACKUP_SUITES,
   ...POSTGRESQL_RESTORE_SUITES,
   ...POSTGRESQL_CLIENT_SUITES,
+  ...POSTGRESQL_APPLICATION_SUITES,
   ...CERTIFICATE_SUITES,
   ...PERFORMANCE_SUITES,
   ...LOAD_SUITES,

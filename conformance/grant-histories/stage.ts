@@ -185,7 +185,7 @@ export class Stage {
     return method === 'POST' ? 201 : 200;
   }
 
-  private async answer(request: IncomingMessage): Promise<[status: number, body: object]> {
+  protected async answer(request: IncomingMessage): Promise<[status: number, body: object]> {
     const body = await text(request);
     if (body !== '' && request.url!.includes('/configmaps')) return [this.writeConfigMap(request, body), {}];
     if (request.method === 'POST') {

@@ -28,6 +28,7 @@ import { STRIMZI_CLAIMS } from '../systems/kafka/strimzi/claims';
 import { KAFKA_STREAMS_CLAIMS } from '../systems/kafka-streams/claims';
 import { POSTGRESQL_ACCESS_CLAIMS } from '../systems/postgresql/access/claims';
 import { POSTGRESQL_CLAIMS } from '../systems/postgresql/claims';
+import { POSTGRESQL_APPLICATION_CLAIMS } from '../systems/postgresql/applications/claims';
 import { POSTGRESQL_CLIENT_CLAIMS } from '../systems/postgresql/clients/claims';
 import { CLOUDNATIVE_PG_CLAIMS } from '../systems/postgresql/cloudnative-pg/claims';
 import { OBSTACLES_CLAIMS } from '../systems/postgresql/obstacles/suite';
@@ -79,6 +80,7 @@ export const CLAIMS: readonly Claim[] = [
   ...BACKUP_CLAIMS,
   ...POSTGRESQL_RESTORE_CLAIMS,
   ...POSTGRESQL_CLIENT_CLAIMS,
+  ...POSTGRESQL_APPLICATION_CLAIMS,
   ...CERTIFICATE_CLAIMS,
   ...PERFORMANCE_CLAIMS,
   ...LOAD_CLAIMS,

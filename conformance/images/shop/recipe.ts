@@ -1,15 +1,12 @@
 // The images of examples/shop that need no JVM: Django with Celery, BullMQ, and Miniflux. They have the names that the
 // example uses.
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'fs';
-import { arch } from 'os';
+import { cpSync, readFileSync } from 'fs';
 import { join } from 'path';
-import { installWheels, SITE } from './wheels';
-import { artifact } from '../../harness/artifacts/cache';
 import { command } from '../../harness/artifacts/command';
 import { DEBIAN_PATH, debianLayer } from '../debian/recipe';
-import { packed } from '../image';
-import { compiled, pythonEnv, pythonLayer } from '../python/recipe';
+import { pythonEnv, pythonLayer } from '../python/recipe';
 import { cachedImage, SuiteImage, TopLayer } from '../suite-image';
+import { wheelsLayer } from '../wheels-layer';
 
 export const WEB_IMAGE = 'registry.example.com/shop:1.0',
   MAILER_IMAGE = 'registry.example.com/shop-mailer:1.0';
@@ -22,40 +19,6 @@ const SECONDS = 900;
 
 const versionOf = (name: string) => REQUIREMENTS.find((line) => line.startsWith(`${name}==`))!.split('==')[1];
 const readable = (root: string) => command('chmod', ['-R', 'u=rwX,go=rX', root], { seconds: 60 });
-
-/**
- * Returns the packages as a layer in a tar archive. They are compiled, because each start of Django would take several
- * seconds longer.
- */
-async function packagesLayer(base: string): Promise<string> {
-  return join(
-    await artifact({
-      name: 'image-shop-wheels',
-      title: 'Django and Celery for images',
-      inputs: [{ path: join(__dirname, 'wheels.ts') }, base, ...REQUIREMENTS, arch()],
-      make: async (folder) => {
-        const work = mkdtempSync(join(folder, 'work-')),
-          layer = join(work, 'layer'),
-          root = join(work, 'root');
-        for (const each of [root, join(layer, SITE, '..')]) {
-          mkdirSync(each, { recursive: true });
-        }
-        await command(
-          'tar',
-          ['--extract', '--numeric-owner', '--same-permissions', `--file=${base}`, `--directory=${root}`],
-          { seconds: SECONDS },
-        );
-        await installWheels(root, REQUIREMENTS);
-        await compiled(root, `/${SITE}`);
-        await command('mv', [join(root, SITE), join(layer, SITE)], { seconds: SECONDS });
-        await readable(layer);
-        await packed(layer, join(folder, 'layer.tar'));
-        rmSync(work, { recursive: true });
-      },
-    }),
-    'layer.tar',
-  );
-}
 
 /** Returns a layer with a folder of this directory in /app. */
 function program(name: string, install?: (app: string) => Promise<unknown>): TopLayer {
@@ -79,7 +42,7 @@ export const WEB: SuiteImage = {
       'shop-web',
       {
         name: WEB_IMAGE,
-        layers: [base, await packagesLayer(base)],
+        layers: [base, await wheelsLayer('shop', base, REQUIREMENTS)],
         cmd: [
           'python3',
           '-m',
@@ -97,6 +60,7 @@ export const WEB: SuiteImage = {
   },
   sources: [
     'images/python',
+    'images/wheels-layer.ts',
     ...['recipe.ts', 'wheels.ts', 'requirements.txt', 'web'].map((file) => `images/shop/${file}`),
   ],
   said: `Django ${versionOf('django')}, Celery ${versionOf('celery')}`,

@@ -36,12 +36,12 @@ const UNAFFECTED: readonly [role: RegExp, reason: string][] = [
   [/^- NetworkPolicy db-client-connect-orders$/, 'its connector fails, which has an alert'],
   [/^- PersistentVolumeClaim state-/, 'Kafka Streams restores the state from its changelog'],
   [
-    /^\S+ (ConfigMap|ServiceAccount|Role|RoleBinding|NetworkPolicy) @-(setup|sync|passwords|users|secrets|wait)(-#)?$/,
+    /^\S+ (ConfigMap|ServiceAccount|Role|RoleBinding|NetworkPolicy) @-(setup|sync|passwords|users|secrets|wait|generate)(-#)?$/,
     'its Job has completed, and the next one is applied with it',
   ],
   [/ ConfigMap \S+-access-record$/, 'only the commands access and check read it'],
   [/ ConfigMap @-\w+-current$/, 'without it, the newest Job counts as the declared one'],
-  [/ Job @-(passwords-#|users-#|wait)$/, 'it has completed; a missing Secret of it is named'],
+  [/ Job @-(passwords-#|users-#|generate-#|wait)$/, 'it has completed; a missing Secret of it is named'],
   [/ NetworkPolicy @-(backup-age|captures|drill|heartbeat|restart|reaper)$/, 'it only refuses connections to a helper'],
   [
     /^(spark|jax|pytorch|tensorflow|kafka-streams|cache-operator) NetworkPolicy/,

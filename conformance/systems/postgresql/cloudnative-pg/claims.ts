@@ -11,6 +11,7 @@ const sites = claim('cloudnative-pg-sites', 'PostgreSQL at two sites');
 const cost = claim('cloudnative-pg-cost');
 const options = claim('cloudnative-pg-options');
 const retain = claim('cloudnative-pg-retain');
+const airflow = claim('cloudnative-pg-airflow');
 const pooler = claim('cloudnative-pg-pooler');
 const COPIES = [Rule.REPLICATION_ACKNOWLEDGED_COPIES, Rule.ELECTION_CLEAN];
 
@@ -374,6 +375,29 @@ export const CLOUDNATIVE_PG_CLAIMS: readonly Claim[] = [
     [],
     "without the two props, the superuser's password and a pod without a grant are refused",
   ),
+  airflow('formats', DERIVED, [], 'a `GeneratedSecret` gets keys of all formats, and keeps the key that it has'),
+  airflow('install', DERIVED, [], 'Airflow migrates, and serves'),
+  airflow(
+    'sessions',
+    DERIVED,
+    [],
+    'its variables are encrypted, its servers use the transaction pooler, and its migration has left no lock',
+  ),
+  airflow('upgrade', DERIVED, [], 'Airflow and its schema are upgraded by one version while clients write variables'),
+  airflow(
+    'failover',
+    KEEPS,
+    COPIES,
+    'the primary is killed while clients write variables; Airflow has all of them, and does not restart',
+  ),
+  airflow(
+    'lost-keys',
+    DERIVED,
+    [],
+    'the namespace is deleted, and the database restored without the keys: none is generated, and Airflow does not start',
+  ),
+  airflow('status', DERIVED, [], '`status` fails, and names the missing key'),
+  airflow('restored', DERIVED, [], 'the keys are restored as the manual says, and Airflow decrypts all variables'),
   pooler('install', DERIVED, [], 'one instance is installed with a pooler in transaction mode'),
   pooler(
     'migration',

@@ -22,8 +22,11 @@ import {
 } from './declaration';
 import { declarePair, declareSingle, EAST, WEST } from './sites/declaration';
 import { Suite } from '../../../harness/suite';
+import { AIRFLOW } from '../../../images/airflow/recipe';
+import { BASH } from '../../../images/bash/recipe';
 import { BACKUP_PLUGIN, CLOUDNATIVE_PG, OPERATED_18, PGBOUNCER } from '../../../images/cloudnative-pg/recipe';
 import { POSTGRESQL } from '../../../images/postgresql/recipe';
+import * as airflow from '../airflow/declaration';
 import { PostgresPrimary } from 'cdk8s-data';
 
 /** All suites have the same images, so that the nodes unpack them once. */
@@ -84,6 +87,19 @@ export const CLOUDNATIVE_PG_SUITES: readonly Suite[] = [
     declared: () => [POOLED, OVERSIZED].flatMap(declare),
     alerts: true,
     prometheus: true,
+  },
+  {
+    ...COMMON,
+    name: 'cloudnative-pg-airflow',
+    file: 'systems/postgresql/tests/cloudnative-pg-airflow.test.ts',
+    about:
+      'Apache Airflow migrates, is upgraded under load, survives a failover, and decrypts its values after a lost cluster',
+    declared: () => [
+      ...[airflow.FIRST, airflow.RESTORED].flatMap(airflow.declare),
+      ...airflow.declareSessionKeys(true),
+    ],
+    images: [...COMMON.images, BASH, ...AIRFLOW],
+    commands: ['status'],
   },
   {
     ...COMMON,

@@ -1,0 +1,3 @@
+import { matchesSnapshot } from './snapshot';
+
+matchesSnapshot('airflow');
