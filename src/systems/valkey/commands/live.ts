@@ -17,6 +17,7 @@ import { parseImage } from '../../../support/model/read/image';
 const readScript = scriptReader(join(__dirname, 'scripts'));
 
 const ALERTS_PAGE = 'docs/valkey/alerts.md';
+const CONNECTIONS_RUNBOOK = `${ALERTS_PAGE}#valkeyconnectionsnearlimit`;
 
 /** A single server, or pods with a server, a Sentinel and a proxy each. */
 export const VALKEY_LIVE: LiveDefinition = {
@@ -27,7 +28,10 @@ export const VALKEY_LIVE: LiveDefinition = {
         script: healthCheckScript(readScript('health.sh')),
         timeoutSeconds: 80,
       })),
-    faults: (results) => [...writeFaults(results), ...results.outputs.flatMap(memberFaults)],
+    faults(results) {
+      const blocking = writeFaults(results);
+      return [...blocking, ...results.outputs.flatMap((output) => memberFaults(output, blocking.length > 0))];
+    },
   },
 
   findFaultInPeerLog: findRepeatedSynchronization,
@@ -52,6 +56,13 @@ export const VALKEY_LIVE: LiveDefinition = {
 function writeFaults({ outputs, isComplete }: CheckResults): Fault[] {
   const primaries = outputs.filter((output) => findFact(output, 'role') === 'master');
   if (!isComplete || primaries.some((output) => findWriteRefusal(output) === undefined)) return [];
+  const full = outputs.find(isServerFull);
+  if (full && primaries.length === 0) {
+    // A single server keeps its clients, and so do proxies until their checks have failed.
+    if (!outputs.every((output) => findFact(output, 'proxy') === 'none')) return [];
+    const text = 'has no free connection for the checks of the proxies, which therefore refuse all clients';
+    return [{ effect: 'blocked', member: full.member.name, text, runbook: CONNECTIONS_RUNBOOK }];
+  }
   if (primaries.length === 0) {
     return [
       { effect: 'blocked', text: 'no Ready server answers as the primary', runbook: `${ALERTS_PAGE}#valkeynoprimary` },
@@ -62,22 +73,38 @@ function writeFaults({ outputs, isComplete }: CheckResults): Fault[] {
   return [{ effect: 'blocked', member: primary.member.name, text, runbook: `${ALERTS_PAGE}#valkeywritesrefused` }];
 }
 
+function isServerFull({ facts }: CheckOutput): boolean {
+  return facts.has('server-full');
+}
+
+function lacksReplicas(primary: CheckOutput): boolean {
+  return Number(findFact(primary, 'min_slaves_good_slaves')) < Number(findFact(primary, 'required-replicas'));
+}
+
 function findWriteRefusal(primary: CheckOutput): string | undefined {
   const number = (key: string) => Number(findFact(primary, key));
   if (findFact(primary, 'aof_last_write_status') === 'err') return "it can't write to its volume";
-  if (number('min_slaves_good_slaves') < number('required-replicas')) return 'too few replicas follow it';
+  if (lacksReplicas(primary)) return 'too few replicas follow it';
   // a refused command frees its buffers, so the usage stays just below the limit
   const isFull = number('maxmemory') > 0 && number('used_memory') >= 0.99 * number('maxmemory');
   return isFull && findFact(primary, 'maxmemory_policy') === 'noeviction' ? 'its memory is full' : undefined;
 }
 
-function memberFaults(output: CheckOutput): Fault[] {
+/** `isBlocked`: whether no primary accepts writes, which explains the state of each proxy. */
+function memberFaults(output: CheckOutput, isBlocked: boolean): Fault[] {
   const impaired = (text: string, runbook: string): Fault[] => [
     { effect: 'impaired', member: output.member.name, text, runbook },
   ];
   const volume = findVolumeFault(output);
   const [sentinel, proxy] = [findFact(output, 'sentinel'), findFact(output, 'proxy')];
   const frozenPage = 'docs/valkey/README.md#frozen-processes-and-probes';
+  const refusesClients: Fault = {
+    effect: 'warning',
+    member: output.member.name,
+    text: 'refuses new clients, because all connections are used',
+    runbook: CONNECTIONS_RUNBOOK,
+  };
+  if (isServerFull(output)) return isBlocked ? [] : [refusesClients];
   if (!output.facts.has('role')) {
     return impaired(volume ?? 'does not answer', `${ALERTS_PAGE}#valkeyservernotanswering`);
   }
@@ -90,9 +117,16 @@ function memberFaults(output: CheckOutput): Fault[] {
   }
   if (sentinel === '') return impaired('has a Sentinel that does not answer', frozenPage);
   if (sentinel?.startsWith('OK') === false) {
-    return impaired('has a Sentinel that reaches no majority', `${ALERTS_PAGE}#valkeynoprimary`);
+    return !isBlocked && findFact(output, 'role') === 'master' && lacksReplicas(output)
+      ? impaired(
+          'is a former primary that is cut off from the other pods, and its last writes are lost',
+          `${ALERTS_PAGE}#valkeyreplicadisconnected`,
+        )
+      : impaired('has a Sentinel that reaches no majority', `${ALERTS_PAGE}#valkeynoprimary`);
   }
-  return proxy === undefined || proxy === 'master' ? [] : impaired('has a proxy that leads to no primary', frozenPage);
+  if (proxy === 'full') return [refusesClients];
+  if (proxy === undefined || proxy === 'master' || (proxy === 'none' && isBlocked)) return [];
+  return impaired('has a proxy that leads to no primary', frozenPage);
 }
 
 const SYNCHRONIZATION_PAGE = 'docs/valkey/README.md#full-synchronization-under-writes';

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Asks the server of a Valkey pod, and its Sentinel and proxy if it has them. Prints some fields of INFO, required-replicas, sentinel and proxy.
-# A process that does not answer has no fields, or an empty value.
+# A process that does not answer has no fields, or an empty value. A server that has no free connection has only the fact server-full.
 #
 # Environment: REPLICAS, and REDISCLI_AUTH for the client.
 
@@ -20,13 +20,27 @@ ask() {
   cli --tls --cacert /etc/tls/ca.crt -h localhost -p "$@"
 }
 
-info=$(cli -s /tmp/valkey.sock info)
-if [ -n "$info" ]; then
+# Prints master, full or none. Fails if the proxy has no port for that, as in a pod of an earlier release.
+proxy_state() {
+  {
+    printf 'GET / HTTP/1.0\r\n\r\n' >&3
+    timeout 8 tail -n 1 <&3
+  } 2> /dev/null 3<> /dev/tcp/127.0.0.1/6383
+}
+
+# A full server sends an error and closes the connection, sometimes before the client has sent its command.
+info=$(
+  trap '' PIPE
+  timeout 8 "$program" -s /tmp/valkey.sock info 2>&1 | tr -d '\r'
+)
+if [[ $info =~ 'max number of clients'|'Broken pipe' ]]; then
+  echo server-full
+elif [[ $info == *role:* ]]; then
   sed -nE "s/^($FIELDS):/\1 /p" <<< "$info"
   echo "required-replicas $(cli -s /tmp/valkey.sock config get min-replicas-to-write | tail -n 1)"
 fi
 if ((REPLICAS > 1)); then
   echo "sentinel $(ask 26379 sentinel ckquorum primary | head -n 1)"
-  echo "proxy $(ask 6380 role | head -n 1)"
+  echo "proxy $(proxy_state || ask 6380 role | head -n 1)"
 fi
 report_volume /data
