@@ -1,11 +1,12 @@
 // Experiments with failures of processes, disks, zones and the network.
 import { setTimeout as sleep } from 'timers/promises';
-import { LOSS_SECONDS, lostWrites, unplanned } from './judge';
+import { lossSeconds, lostWrites, unplanned } from './judge';
 import { filterPackets } from './packet-filter';
 import { PATIENCE_SECONDS, PROXY_PORT, SERVER_PORT, ValkeyWorld } from './world';
 import { expected } from '../../harness/guarantees/broken';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { containerId } from '../../harness/kubernetes/status';
+import { poll } from '../../harness/poll';
 import { Figures, secondsSince } from '../../harness/record';
 
 /** Waits until none of these pods has its former containers. */
@@ -96,6 +97,24 @@ function cutOff(world: ValkeyWorld, pod: KubeObject, others: KubeObject[]): () =
   return filterPackets(world, directions, ['--jump', 'DROP']);
 }
 
+/** Waits for a promotion, and returns the last time at which all of these servers were still replicas. */
+async function promotionTime(world: ValkeyWorld, replicas: KubeObject[]): Promise<number> {
+  const logins = await Promise.all(replicas.map((pod) => world.login('default', { pod, port: SERVER_PORT })));
+  let unpromoted = Date.now();
+  await poll(
+    'a replica is promoted',
+    async () => {
+      const asked = Date.now();
+      const roles = await Promise.all(logins.map((login) => world.send(login, 'ROLE')));
+      if (roles.some((role) => role![0] === 'master')) return true;
+      unpromoted = asked;
+      return false;
+    },
+    { seconds: PATIENCE_SECONDS, pauseMs: 50 },
+  );
+  return unpromoted;
+}
+
 /**
  * The primary's zone is cut off from the others. One client writes directly to the primary, and one through a proxy in
  * another zone. Clients without a timeout use that proxy too, and may wait for `seconds` afterwards.
@@ -111,18 +130,19 @@ export async function partition(world: ValkeyWorld, seconds = PATIENCE_SECONDS):
   const began = Date.now(),
     heal = cutOff(world, primary, others),
     complete = Date.now();
+  const limit = lossSeconds(world);
+  let promoted: number;
   try {
-    await sleep((LOSS_SECONDS + 5) * 1000);
+    promoted = await promotionTime(world, others);
+    await sleep(Math.max(0, complete + (limit + 10) * 1000 - Date.now()));
     await outside.goesOn(PATIENCE_SECONDS);
     await inside.stop();
   } finally {
     heal();
   }
   const deposedFor = (inside.last - complete) / 1000;
-  expected(
-    deposedFor <= LOSS_SECONDS,
-    `the deposed primary accepted writes for ${deposedFor} s, expected at most ${LOSS_SECONDS} s`,
-  );
+  expected(deposedFor <= limit, `the deposed primary accepted writes for ${deposedFor} s, expected at most ${limit} s`);
+  expected(inside.last < promoted, 'the deposed primary acknowledged a write after a replica was promoted');
   await world.settled();
   expected(
     (await world.primary()).metadata.uid !== primary.metadata.uid,
@@ -139,6 +159,7 @@ export async function partition(world: ValkeyWorld, seconds = PATIENCE_SECONDS):
   );
   return {
     deposedFor,
+    promoted: (promoted - complete) / 1000,
     lostInFailure: lostInside.length + lostOutside.length,
     longestGap: outside.longestGap,
     ...(await untimed.finish(seconds)),

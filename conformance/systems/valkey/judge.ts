@@ -5,8 +5,10 @@ import { TIMEOUT_SECONDS, Writer } from './writer';
 import { expected } from '../../harness/guarantees/broken';
 import { Figures } from '../../harness/record';
 
-/** The documented limit: a failure loses the writes of at most this many seconds. */
-export const LOSS_SECONDS = 15;
+/** Returns the documented limit: a failure loses the writes of at most this many seconds. */
+export function lossSeconds({ declaration }: ValkeyWorld): number {
+  return declaration.failoverSeconds ?? 5;
+}
 
 const OLD_KEY = 'session:old';
 
@@ -84,6 +86,7 @@ export function secondsOfLoss(lost: readonly number[], acknowledged: readonly nu
 export async function judgeFailure(world: ValkeyWorld, writer: Writer): Promise<Figures> {
   const lost = await lostWrites(world, writer);
   const seconds = secondsOfLoss(lost, [...writer.acknowledged.values()]);
-  expected(seconds <= LOSS_SECONDS, `the writes of ${seconds} s are lost, expected at most ${LOSS_SECONDS} s`);
+  const limit = lossSeconds(world);
+  expected(seconds <= limit, `the writes of ${seconds} s are lost, expected at most ${limit} s`);
   return { acknowledged: writer.acknowledged.size, lostInFailure: lost.length, longestGap: writer.longestGap };
 }

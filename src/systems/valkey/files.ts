@@ -1,7 +1,7 @@
 import { join } from 'path';
 import { PLAIN_SERVER_PORT, SENTINEL_PORT, SENTINEL_SERVICE, SERVER_PORT, TLS_PATH } from './identity';
 import { MemoryLayout, RewriteThresholds } from './memory';
-import { MAX_LAG_SECONDS, minReplicasToWrite } from './replication';
+import { maxLagSeconds, minReplicasToWrite } from './replication';
 import { FilePlan } from '../../core/plan';
 import { strippedScriptReader } from '../../core/script/script-folder';
 
@@ -106,7 +106,7 @@ function serverSettings({
 }: SettingsInput): Setting[] {
   const replicated: Setting[] = [
     ['min-replicas-to-write', minReplicasToWrite(replicas)],
-    ['min-replicas-max-lag', MAX_LAG_SECONDS],
+    ['min-replicas-max-lag', maxLagSeconds(failoverSeconds)],
     ['repl-backlog-size', `${memory.backlogMebibytes}mb`],
     ['repl-diskless-sync-delay', 1],
     ...(omitsCompression ? [['rdbcompression', 'no'] as Setting] : []),

@@ -9,14 +9,6 @@ import { PlanRequest } from '../../workloads/cluster/engine';
 /** The proxy watches this many pods (scripts/proxy.sh). */
 export const MAX_REPLICAS = 7;
 
-/** A replica counts for `min-replicas-to-write` until it has been silent for longer than this. */
-export const MAX_LAG_SECONDS = 10;
-/**
- * The longest period whose writes a failure can lose. It exceeds `MAX_LAG_SECONDS`, because the lag is counted in whole
- * seconds and checked once a second, and to allow for a busy server.
- */
-const MAX_LOSS_SECONDS = 15;
-
 /** Also the default of `failoverAfter`, and that of Valkey's `busy-reply-threshold`. */
 const MIN_FAILOVER_SECONDS = 5;
 /**
@@ -53,8 +45,16 @@ export function minReplicasToWrite(replicas: number): number {
   return majorityOf(replicas) - 1;
 }
 
+/**
+ * Returns the time for which a silent replica still counts for `min-replicas-to-write`. The primary counts in whole
+ * seconds, and only once a second. So it refuses writes at most 2 s later, before the Sentinels can promote a replica.
+ */
+export function maxLagSeconds(failoverSeconds: number): number {
+  return failoverSeconds - 2;
+}
+
 /** Refuses sizes and guarantees that Valkey with Sentinel can't provide. */
-export function checkReplication({ path, replicas, guarantees }: PlanRequest): void {
+export function checkReplication({ path, replicas, guarantees }: PlanRequest, failoverSeconds: number): void {
   if (replicas > MAX_REPLICAS) {
     refuse({
       path,
@@ -75,14 +75,15 @@ export function checkReplication({ path, replicas, guarantees }: PlanRequest): v
   }
   if (!guarantees.keepsAcknowledgedWrites) return;
   const members = Math.max(3, replicas),
-    needed = minReplicasToWrite(members);
+    needed = minReplicasToWrite(members),
+    lag = maxLagSeconds(failoverSeconds);
   refuse({
     path,
     what: 'guarantees.keepsAcknowledgedWrites',
     problem:
       'Valkey acknowledges a write before a replica or a disk has it, so a failure can lose it. ' +
-      `With replicas: ${members}, the primary refuses writes unless ${needed} of its replicas answered in the last ${MAX_LAG_SECONDS} s ` +
-      `(min-replicas-to-write ${needed}, min-replicas-max-lag ${MAX_LAG_SECONDS}), which limits the loss to the writes of ${MAX_LOSS_SECONDS} s`,
+      `With replicas: ${members}, the primary refuses writes unless ${needed} of its replicas answered in the last ${lag} s ` +
+      `(min-replicas-to-write ${needed}, min-replicas-max-lag ${lag}), which limits the loss to the writes of ${failoverSeconds} s`,
     change: `write keepsAcknowledgedWrites: false${replicas === members ? '' : ` and replicas: ${members}`}`,
   });
 }

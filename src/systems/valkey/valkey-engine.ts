@@ -62,7 +62,8 @@ export class ValkeyEngine implements LibraryEngine<ValkeyOptions> {
       metrics,
     } = request;
     const { version } = options;
-    checkReplication(request);
+    const failoverSeconds = resolveFailoverSeconds(path, options.failoverAfter);
+    checkReplication(request, failoverSeconds);
     if (metrics?.image !== undefined) {
       refuse({
         path,
@@ -86,7 +87,6 @@ export class ValkeyEngine implements LibraryEngine<ValkeyOptions> {
       isKnownVersion: version.proven,
       isRedis: images.isRedis,
     });
-    const failoverSeconds = resolveFailoverSeconds(path, options.failoverAfter);
     const aofRewrites = persistent ? rewriteThresholds(request.storage, memory) : undefined;
     const { acceptsPlaintext } = options;
     // With Valkey's own default, a full cache would refuse writes.

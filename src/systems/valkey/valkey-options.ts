@@ -77,8 +77,8 @@ export interface ValkeyOptions {
   /**
    * How long the primary may be silent before a replica replaces it: 5 to 50 s. A server answers nothing while it runs
    * a script or a command, so this also limits their duration. A larger value makes the outage after a crash longer by
-   * the same time, but not a planned switchover. One instance has no failover, and answers `BUSY` to other clients
-   * after this time.
+   * the same time, but not a planned switchover. A primary that is cut off from its replicas loses the writes of up to
+   * this time. One instance has no failover, and answers `BUSY` to other clients after this time.
    * @default Duration.seconds(5)
    */
   readonly failoverAfter?: Duration;

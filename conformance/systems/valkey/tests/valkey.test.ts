@@ -9,6 +9,7 @@ import { longScript, overwrite } from '../limits';
 import { changeUsers, drain, handOver, install, overfill, renew, roll, scale, useGrant } from '../maintenance';
 import { moveIn, OLD_VALKEY } from '../moving-in';
 import { changePassword, useAuthority } from '../outsider';
+import { stalls } from '../stalls';
 import { ValkeyWorld } from '../world';
 
 let cluster: LocalCluster;
@@ -59,6 +60,9 @@ experiments('three with volumes', 'install-volumes', STORE, [
   ],
   ['missing-server', 'the documented commands continue without a missing server', continueWithoutMissing],
 ]);
+
+test('slow disks and scripts cause no refusal of a write', () =>
+  recorder('valkey', false)('stalls', () => stalls(cluster, { ...STORE, namespace: 'stalled' })));
 
 experiments('three with small volumes and further options', 'install-tuned', TUNED, [
   ['authority', 'caSecretName verifies the servers, and its key has no rights', useAuthority],
