@@ -8,7 +8,7 @@ function edited(file: string, pattern: RegExp, replacement: string): Defect {
       if (object.kind !== 'ConfigMap' || object.metadata.name !== SERVERS) {
         return object;
       }
-      if (!pattern.test(object.data[file])) {
+      if (object.data[file].search(pattern) < 0) {
         throw new Error(`${file} does not contain ${pattern}`);
       }
       return { ...object, data: { ...object.data, [file]: object.data[file].replace(pattern, replacement) } };
@@ -31,7 +31,7 @@ export const writesAlone = edited('valkey.conf', /min-replicas-to-write \d+/, 'm
 export const noPause = edited('stop.sh', /^pause_writes\nwait_until 5 .*\n/m, '');
 
 /** HAProxy leaves the clients of sessions open that it shuts down while they connect. */
-export const noFilter = edited('haproxy.cfg', / {2}filter trace .*\n/, '');
+export const noFilter = edited('haproxy.cfg', / +filter .*\n/g, '');
 
 /**
  * Sessions try a stopped server again, which is HAProxy's default. So they are still connecting when it is marked as

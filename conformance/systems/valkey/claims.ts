@@ -2,7 +2,7 @@
 import { Claim, claim, DERIVED, SERVES, SURVIVES_NODE, SURVIVES_ZONE } from '../../harness/claim';
 import { Rule } from 'cdk8s-data';
 
-const LIMITED = 'a failure loses at most 15 s of writes',
+const LIMITED = 'a failure loses at most the writes of `failoverAfter`',
   NOT_WIPED = 'an emptied primary does not wipe its replicas';
 const IDLE_AGAIN = 'a Sentinel leaves a busy loop without a restart';
 const RESTARTED = 'a frozen process is restarted',
@@ -84,6 +84,12 @@ export const VALKEY_CLAIMS: readonly Claim[] = [
     'without DNS, the primary is lost and a replica restarts; nothing is promoted until the documented commands run',
   ),
   proves(
+    'stalls',
+    DERIVED,
+    [],
+    'the disk of one replica hangs for 15 s, those of both for 1.5 s, and that of the primary for 3 s; scripts run for 1 s; no write is refused',
+  ),
+  proves(
     'install-tuned',
     DERIVED,
     [],
@@ -149,6 +155,7 @@ export const VALKEY_CLAIMS: readonly Claim[] = [
   probes('frozen-proxy', RESTARTED, [], 'a proxy gets SIGSTOP; its pod leaves the Service, and new connections work'),
   probes('frozen-sentinel', RESTARTED, [], 'a Sentinel gets SIGSTOP'),
   probes('frozen-server', RESTARTED, [], 'the primary gets SIGSTOP, with a `failoverAfter` of 50 s'),
+  probes('restart-full', DERIVED, [], 'a server is killed while clients fill the proxy beside it, and becomes Ready'),
   probes('slow', LEFT_ALONE, [], 'the primary and its proxy run for a tenth of each second'),
   probes('long-scripts', LEFT_ALONE, [], 'the primary runs scripts of about half of a `failoverAfter` of 50 s'),
   probes('long-sync', LEFT_ALONE, [], 'a replica receives a slow full synchronization'),

@@ -8,9 +8,10 @@ import { CLIENT } from './declaration';
 import { inject, roles } from './gray-failures';
 import { unplanned } from './judge';
 import { BUSY_LOOP } from './limits';
-import { PATIENCE_SECONDS, SERVER_PORT, ValkeyWorld } from './world';
+import { PATIENCE_SECONDS, PROXY_PORT, SERVER_PORT, ValkeyWorld } from './world';
 import { Broken, expected } from '../../harness/guarantees/broken';
 import { KubeObject } from '../../harness/kubernetes/api';
+import { isReady } from '../../harness/kubernetes/status';
 import { poll } from '../../harness/poll';
 import { Figures, seconds, secondsSince } from '../../harness/record';
 
@@ -187,16 +188,32 @@ export function longLoad(world: ValkeyWorld): Promise<Figures> {
  * Clients want more connections than `maxclients`. Through the Service they wait in the proxies, and all pods serve.
  */
 export async function fullProxies(world: ValkeyWorld): Promise<Figures> {
-  return tooManyClients(world, await world.login(CLIENT), await world.pods());
+  const pods = await world.pods();
+  return tooManyClients(world, await world.login(CLIENT), () => leftAlone(world, pods));
+}
+
+/** The proxy keeps its clients when the server beside it restarts. The pod must become Ready while they stay. */
+export async function restartBesideFullProxy(world: ValkeyWorld): Promise<Figures> {
+  const [pod] = (await roles(world)).replicas;
+  return tooManyClients(world, await world.login(CLIENT, { pod, port: PROXY_PORT }), async () => {
+    const began = Date.now();
+    world.cluster.killContainer(pod, 'server');
+    await waitFor('the restarted server is Ready', async () => {
+      const now = await current(world, pod);
+      return restarts(now, 'server') > restarts(pod, 'server') && isReady(now);
+    });
+    return { ready: secondsSince(began) };
+  });
 }
 
 /** Clients that bypass the proxies fill the primary, which then serves no new connection. */
 export async function fullServer(world: ValkeyWorld): Promise<Figures> {
-  const { primary, replicas } = await roles(world);
-  return tooManyClients(world, await world.login(CLIENT, { pod: primary, port: SERVER_PORT }), replicas);
+  const [primary, pods] = [await world.primary(), await world.pods()];
+  const login = await world.login(CLIENT, { pod: primary, port: SERVER_PORT });
+  return tooManyClients(world, login, () => leftAlone(world, pods));
 }
 
-async function tooManyClients(world: ValkeyWorld, login: Login, serving: KubeObject[]): Promise<Figures> {
+async function tooManyClients(world: ValkeyWorld, login: Login, meanwhile: () => Promise<Figures>): Promise<Figures> {
   // `maxclients` is 100 higher
   const wanted = world.declaration.maxConnections! + 120;
   const abort = new AbortController();
@@ -209,7 +226,8 @@ async function tooManyClients(world: ValkeyWorld, login: Login, serving: KubeObj
     );
     await sleep(20);
   }
-  const figures = await leftAloneUntil(world, serving, () => abort.abort());
+  const figures = await meanwhile().finally(() => abort.abort());
+  await world.settled();
   expected(connections > 0 && connections < wanted, `${connections} of ${wanted} connections were accepted`);
   return { ...figures, connections };
 }

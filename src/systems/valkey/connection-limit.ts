@@ -10,7 +10,7 @@ export const DEFAULT_MAX_CLIENTS = 10_000;
 /** The connections that the proxies leave to probes, replicas and Sentinels (scripts/proxy.sh). */
 const OWN_CONNECTIONS = 100;
 const MIN_CONNECTIONS = 100;
-/** An idle connection takes about 14 KiB of the 128 MiB of a proxy, and one with unsent data 32 KiB more. */
+/** An idle connection takes about 19 KiB of the 128 MiB of a proxy, and one with unsent data 32 KiB more. */
 const MAX_CONNECTIONS_PER_PROXY = 3300;
 
 /** Returns the largest valid value of `maxConnections`. */

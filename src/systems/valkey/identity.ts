@@ -19,6 +19,8 @@ export const FILE_BACKUP_USER = 'cdk8s-data-backup-file';
 /** The port of the Service and of each server. */
 export const SERVER_PORT = 6379;
 export const PROXY_PORT = 6380;
+/** The port at which the proxy answers probes over HTTP. Clients are not admitted to it. */
+export const PROXY_STATE_PORT = 6383;
 export const SENTINEL_PORT = 26379;
 /**
  * The ports without TLS, and the suffix of their Service. That Service has the usual port, because some charts have no

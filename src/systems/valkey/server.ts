@@ -9,6 +9,7 @@ import {
   PLAIN_PROXY_PORT,
   PLAIN_SERVER_PORT,
   PROXY_PORT,
+  PROXY_STATE_PORT,
   SENTINEL_PORT,
   SERVER,
   SERVER_PORT,
@@ -43,25 +44,25 @@ import { memberPlacement } from '../../workloads/cluster/members/placement';
  */
 export const CLIENT_PORT_NAME = 'client';
 
-const PROBE_SECONDS = 3;
+/** With a shorter period, the probes of an idle cluster would use more CPU than its servers. */
+const PROBE_SECONDS = 5;
 
 const scriptCommand = (name: string) => ['bash', `${FILES_PATH}/${name}`];
 
 const REPAIR_SCRIPT = 'repair-aof.sh';
 const ALIVE_SCRIPT = 'alive.sh';
 
-/** Returns a probe that fails for a frozen process. */
-function freezeProbe(periodSeconds: number, failureThreshold: number): ProbePlan {
-  return {
-    command: scriptCommand(ALIVE_SCRIPT),
-    periodSeconds,
-    timeoutSeconds: 10,
-    failureThreshold,
-  };
-}
-
 /** A minute is longer than the longest `failoverAfter`, so a frozen primary is replaced before it is restarted. */
-const RESTART_IF_FROZEN: ProbePlan = { ...freezeProbe(15, 5), terminationGracePeriodSeconds: 5 };
+const RESTART_IF_FROZEN: ProbePlan = {
+  command: scriptCommand(ALIVE_SCRIPT),
+  periodSeconds: 20,
+  timeoutSeconds: 10,
+  failureThreshold: 4,
+  terminationGracePeriodSeconds: 5,
+};
+
+/** Succeeds while the proxy runs, also without a primary or a free connection. */
+const ASK_PROXY = { command: [], httpGet: { port: PROXY_STATE_PORT, path: '/' } };
 
 function ports(replicas: number): PortPlan[] {
   const audience = Audience.CLIENTS;
@@ -105,8 +106,8 @@ function sidecars(images: Images): SidecarPlan[] {
       command: scriptCommand('proxy.sh'),
       memoryBytes: 128 * MIB,
       cpuMillis: 100,
-      readinessProbe: freezeProbe(5, 2),
-      livenessProbe: RESTART_IF_FROZEN,
+      readinessProbe: { ...ASK_PROXY, periodSeconds: PROBE_SECONDS, timeoutSeconds: 4, failureThreshold: 2 },
+      livenessProbe: { ...RESTART_IF_FROZEN, ...ASK_PROXY },
     },
   ];
 }

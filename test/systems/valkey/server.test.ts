@@ -20,6 +20,12 @@ test('a frozen proxy takes its pod out of the Service, and a frozen Sentinel doe
   expect(probed.map(({ name }) => name)).toEqual(['server', 'proxy']);
 });
 
+test('the probes of three idle pods start fewer than 60 commands a minute', () => {
+  const probes = containers({}).flatMap(({ readinessProbe, livenessProbe }) => [readinessProbe, livenessProbe]);
+  const perMinute = probes.reduce((sum, probe) => sum + (probe?.exec ? 60 / probe.periodSeconds! : 0), 0);
+  expect(3 * perMinute).toBeLessThan(60);
+});
+
 test('a server with a volume repairs its append-only file before it starts', () => {
   const props = { storage: DataStorage.persistent(Size.gibibytes(4)) };
   expect(containers(props)[0].command!.at(-1)).toMatch(/\/repair-aof.sh$/);

@@ -43,9 +43,15 @@ test.each([
   [5, 2],
   [7, 3],
 ])('a primary among %i pods needs %i replicas, so that no minority accepts writes', (replicas, needed) => {
-  expect(settings({ replicas })).toEqual(
-    expect.arrayContaining([`min-replicas-to-write ${needed}`, 'min-replicas-max-lag 10']),
-  );
+  expect(settings({ replicas })).toContain(`min-replicas-to-write ${needed}`);
+});
+
+test.each([
+  [undefined, 3],
+  [Duration.seconds(11), 9],
+  [Duration.seconds(50), 48],
+])('a primary that is cut off refuses writes before it can be replaced (%#)', (failoverAfter, lag) => {
+  expect(settings({ failoverAfter })).toContain(`min-replicas-max-lag ${lag}`);
 });
 
 test('maxmemory leaves room for a fork, unless the server never forks', () => {
@@ -108,8 +114,8 @@ describe('a persistent volume', () => {
 });
 
 test.each([
-  [undefined, 5, 3],
-  [Duration.seconds(30), 30, 11],
+  [undefined, 5, 2],
+  [Duration.seconds(30), 30, 7],
 ])(
   'with failoverAfter %s, Sentinels, proxies, servers and the probe all wait for a script of %i s',
   (failoverAfter, seconds, failureThreshold) => {
@@ -118,7 +124,7 @@ test.each([
     expect(file('haproxy.cfg').match(/fall \d+/g)).toEqual([`fall ${seconds}`]);
     expect(file('valkey.conf')).toContain(`busy-reply-threshold ${seconds}000\n`);
     expect(template).toMatchObject({
-      spec: { containers: [{ readinessProbe: { periodSeconds: 3, failureThreshold } }, {}, {}] },
+      spec: { containers: [{ readinessProbe: { periodSeconds: 5, failureThreshold } }, {}, {}] },
     });
   },
 );
@@ -190,7 +196,7 @@ test.each<[string, Partial<ValkeyClusterProps>, RegExp]>([
   [
     'a promise to keep acknowledged writes',
     { guarantees: { keepsAcknowledgedWrites: true } },
-    /min-replicas-to-write 1, min-replicas-max-lag 10.*15 s\n {2}fix: keepsAcknowledgedWrites: false$/,
+    /min-replicas-to-write 1, min-replicas-max-lag 3.* 5 s\n {2}fix: keepsAcknowledgedWrites: false$/,
   ],
   [
     'the same promise for one instance',

@@ -13,6 +13,7 @@ import {
   longScripts,
   longSync,
   lostQuorum,
+  restartBesideFullProxy,
   slowServer,
   withoutDns,
 } from '../probes';
@@ -35,6 +36,8 @@ afterAll(async () => {
 test('a frozen proxy leaves the Service, and is restarted', () => record('frozen-proxy', () => frozenProxy(world)));
 test('a frozen Sentinel is restarted', () => record('frozen-sentinel', () => frozenSentinel(world)));
 test('a frozen primary is replaced, and restarted', () => record('frozen-server', () => frozenServer(world)));
+test('a restarted server becomes Ready beside a full proxy', () =>
+  record('restart-full', () => restartBesideFullProxy(world)));
 
 describe('no container restarts, and serving pods stay Ready', () => {
   test('with a slow server and proxy', () => record('slow', () => slowServer(world)));

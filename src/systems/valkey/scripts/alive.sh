@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The probe that finds a frozen server, Sentinel or proxy in its container.
+# The probe that finds a frozen server or Sentinel in its container. The pods of earlier releases also run it for their proxy.
 #
 # Guarantees:
 # - It fails only if the process does not run at all, as after SIGSTOP or in a deadlock. An idle one wakes up for its timers at least once a second.

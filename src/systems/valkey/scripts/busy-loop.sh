@@ -17,21 +17,21 @@ CYCLES_PER_COMMAND=10
 
 is_in_busy_loop() {
   local stats cycles commands
-  stats=$(ask localhost "$SENTINEL_PORT" info stats)
+  stats=$(ask_own_sentinel info stats)
   cycles=$(info_field "$stats" instantaneous_eventloop_cycles_per_sec)
   commands=$(info_field "$stats" instantaneous_ops_per_sec)
   ((cycles > SPARE_CYCLES + CYCLES_PER_COMMAND * commands))
 }
 
 primary_is_stable() {
-  [ "$(sentinel_field "$(ask_sentinel localhost master)" flags)" = master ]
+  [ "$(sentinel_field "$(ask_own_sentinel sentinel master primary)" flags)" = master ]
 }
 
 # Setting a user closes the connections that log in with it, even if the value is unchanged. SENTINEL RESET would forget the other pods.
 reconnect() {
   echo 'busy loop: reconnecting to the servers and the other Sentinels'
-  ask localhost "$SENTINEL_PORT" sentinel set primary auth-user '' > /dev/null
-  ask localhost "$SENTINEL_PORT" sentinel config set sentinel-user '' > /dev/null
+  ask_own_sentinel sentinel set primary auth-user '' > /dev/null
+  ask_own_sentinel sentinel config set sentinel-user '' > /dev/null
 }
 
 watch_for_busy_loop() {

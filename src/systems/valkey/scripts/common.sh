@@ -10,6 +10,8 @@
 #   HEADLESS       the headless Service, as `service.namespace.svc`
 #   REDISCLI_AUTH  the password of the user `default`, which the command line client reads
 #   FILES, TLS, DATA, PASSWORDS, RUN  folders; RUN is in memory, and shared by the containers of the pod
+#
+# The probes and the loops of an idle pod run this code all the time, so the functions that they call start as few programs as they can.
 
 : "${FILES:=/etc/valkey}"
 : "${TLS:=/etc/tls}"
@@ -21,7 +23,9 @@ SERVER_PORT=6379
 PROXY_PORT=6380
 SENTINEL_PORT=26379
 PLAIN_PROXY_PORT=6382
+PROXY_STATE_PORT=6383
 SOCKET=$RUN/valkey.sock
+SENTINEL_SOCKET=$RUN/sentinel.sock
 
 # A Sentinel that is connected to a server has had a reply within this time.
 REPLY_MILLISECONDS=2000
@@ -40,7 +44,8 @@ fi
 
 # `hostname -f` fails now and then, because the kubelet writes /etc/hosts again whenever a container of the pod starts.
 ME=$HOSTNAME.$HEADLESS
-DOMAIN=$(sed -n 's/^search.* svc\.\([^ ]*\).*/\1/p' /etc/resolv.conf)
+[[ $(< /etc/resolv.conf) =~ \ svc\.([^[:space:]]+) ]]
+DOMAIN=${BASH_REMATCH[1]}
 
 # Servers and Sentinels do nothing else while they resolve a name. So each name needs one query, which waits for one second at most.
 # With a lower `ndots` in the pod, the first query would be for the name without the domain, which the cluster's DNS passes on to other servers.
@@ -62,12 +67,19 @@ peers() {
 
 # The following functions send a command and print the answer. Without an answer they print nothing.
 cli() {
-  timeout 3 "$PROGRAM-cli" "$@" 2> /dev/null | tr -d '\r'
+  local answer
+  answer=$(timeout 3 "$PROGRAM-cli" "$@" 2> /dev/null)
+  [ -z "$answer" ] || printf '%s\n' "${answer//$'\r'/}"
 }
 
 # ask_own_server COMMAND...
 ask_own_server() {
   cli -s "$SOCKET" "$@"
+}
+
+# ask_own_sentinel COMMAND...
+ask_own_sentinel() {
+  cli -s "$SENTINEL_SOCKET" "$@"
 }
 
 # ask HOST PORT COMMAND...
@@ -85,9 +97,9 @@ ask_sentinel() {
   ask "$1" "$SENTINEL_PORT" sentinel "$2" primary
 }
 
-# has_line TEXT PATTERN
+# has_line TEXT PATTERN: a dot in the pattern also matches the end of a line.
 has_line() {
-  grep -qxE "$2" <<< "$1"
+  [[ $'\n'$1$'\n' =~ $'\n'($2)$'\n' ]]
 }
 
 # known_replicas HOST: prints what the Sentinel of that pod knows, in one line for each replica.

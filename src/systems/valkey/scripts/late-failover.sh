@@ -15,18 +15,18 @@ STALE_FACTOR=10
 
 # info_field INFO NAME
 info_field() {
-  sed -n "s/^$2://p" <<< "$1"
+  [[ $'\n'$1 =~ $'\n'$2:([[:print:]]*) ]] && echo "${BASH_REMATCH[1]}"
 }
 
 # sentinel_field ANSWER NAME
 sentinel_field() {
-  sed -n "/^$2\$/{n;p}" <<< "$1"
+  [[ $'\n'$1 =~ $'\n'$2$'\n'([[:print:]]*) ]] && echo "${BASH_REMATCH[1]}"
 }
 
 # Whether this Sentinel gets no answer from the primary. Its flags would not show that in TILT mode. Sets `primary` and `stale_seconds`.
 primary_is_silent() {
   local answer silence limit
-  answer=$(ask localhost "$SENTINEL_PORT" sentinel master primary)
+  answer=$(ask_own_sentinel sentinel master primary)
   primary=$(sentinel_field "$answer" ip)
   silence=$(sentinel_field "$answer" last-ok-ping-reply)
   limit=$(sentinel_field "$answer" down-after-milliseconds)

@@ -4,10 +4,13 @@
 # Guarantees:
 # - After each start of the server, the probe first succeeds when the pod can replace another one. A rolling restart waits for that.
 # - From then on the server only has to answer. If replicas were not Ready without their primary, no proxy would be left to lead clients to the next one.
+# - Clients that use all connections of the proxy don't delay the first success, and those that use all of the server don't end it.
 # - While the volume is up to date, each probe records that in the time of $CURRENT.
 
 # shellcheck source=common.sh
 . "${BASH_SOURCE%/*}/common.sh"
+
+: "${PROXY_STATE:=/dev/tcp/127.0.0.1/$PROXY_STATE_PORT}"
 
 not_ready() {
   echo "$1"
@@ -35,10 +38,16 @@ volume_is_up_to_date() {
 # A replica with an append-only file keeps the snapshot that it has received, but the rewrite after the load needs that space. A server that is
 # loading has opened the file already.
 delete_received_snapshot() {
-  if has_line "$info" loading:1 || follows_primary; then
+  if [ -e "$DATA/sync.rdb" ] && has_line "$info" 'loading:1|master_link_status:up'; then
     rm -f "$DATA/sync.rdb"
   fi
 }
+
+# A full server sends an error and closes the connection, sometimes before the client has sent its command.
+is_full() (
+  trap '' PIPE
+  [[ $(timeout 3 "$PROGRAM-cli" -s "$SOCKET" ping 2>&1) =~ 'max number of clients'|'Broken pipe' ]]
+)
 
 check_loaded() {
   if ! has_line "$info" loading:0 || has_line "$info" master_sync_in_progress:1; then
@@ -57,8 +66,16 @@ check_promotable() {
   not_ready 'the server has not copied the primary'
 }
 
+# Prints the state that proxy.sh describes. Fails if the proxy has no port for it, as in a pod of an earlier release.
+proxy_state() {
+  {
+    printf 'GET / HTTP/1.0\r\n\r\n' >&3
+    timeout 3 tail -n 1 <&3
+  } 2> /dev/null 3<> "$PROXY_STATE"
+}
+
 check_proxy() {
-  if [ "$(ask localhost "$PROXY_PORT" ping)" != PONG ]; then
+  if ! has_line "$(proxy_state || ask localhost "$PROXY_PORT" role)" 'master|full'; then
     not_ready 'the proxy finds no primary that accepts writes'
   fi
 }
@@ -76,6 +93,9 @@ check_sentinels() {
 }
 
 info=$(ask_own_server info persistence replication)
+if [ -f "$JOINED" ] && ! has_line "$info" 'loading:.' && is_full; then
+  exit 0
+fi
 delete_received_snapshot
 check_loaded
 if volume_is_up_to_date; then

@@ -37,6 +37,7 @@ configuration() {
   primary=$(last_primary)
   cat "$FILES/tls.conf" "$FILES/sentinel.conf"
   grep -sE '^sentinel [a-z]+-epoch ' "$CONFIGURATION"
+  echo "unixsocket $SENTINEL_SOCKET"
   echo "aclfile $RUN/sentinel.acl"
   echo "sentinel monitor primary $primary $SERVER_PORT $((REPLICAS / 2 + 1))"
   echo "sentinel auth-pass primary $REDISCLI_AUTH"

@@ -13,18 +13,18 @@ afterEach(() => pod.remove());
 
 /** The cycles of the Sentinel's event loop and its commands, both in a second. */
 const runs = (cycles: number, commands: number): Answer => ({
-  when: 'localhost -p 26379 info stats',
+  when: 'sentinel.sock info stats',
   out: `instantaneous_ops_per_sec:${commands}\r\ninstantaneous_eventloop_cycles_per_sec:${cycles}\r\n`,
 });
 
 const primaryHas = (flags: string): Answer => ({
-  when: 'localhost -p 26379 sentinel master',
+  when: 'sentinel.sock sentinel master',
   out: `flags\n${flags}\nrole-reported\nmaster\n`,
 });
 
 /** Returns the commands that change the Sentinel. */
 function changes(): string[] {
-  return pod.calls().flatMap((call) => /(?<=localhost -p 26379 )sentinel (?:config )?set .*\S/.exec(call) ?? []);
+  return pod.calls().flatMap((call) => /(?<=sentinel\.sock )sentinel (?:config )?set .*\S/.exec(call) ?? []);
 }
 
 test.each([

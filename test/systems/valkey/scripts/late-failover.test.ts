@@ -12,7 +12,7 @@ afterEach(() => pod.remove());
 
 /** The Sentinel of this pod names a primary, whose last answer has that age in milliseconds. */
 const names = (primary: number, replyAge = 90_000): Answer => ({
-  when: 'localhost -p 26379 sentinel master',
+  when: 'sentinel.sock sentinel master',
   out: ['ip', host(primary), 'last-ok-ping-reply', replyAge, 'down-after-milliseconds', 5000, ''].join('\n'),
 });
 

@@ -70,6 +70,7 @@ export class Pod extends Sandbox {
       DATA: this.path('data'),
       RUN: this.path('tmp'),
       PASSWORDS: this.path('passwords'),
+      PROXY_STATE: this.path('proxy/state'),
     });
     for (const file of ['files/users', 'files/tls.conf', 'files/sentinel.conf', 'tls/ca.crt', 'data/lost+found']) {
       this.write(file, '');
@@ -82,6 +83,11 @@ export class Pod extends Sandbox {
   public withData(): void {
     this.write('data/appendonlydir/current', '');
     utimesSync(this.path('data/appendonlydir/current'), MOMENT, MOMENT);
+  }
+
+  /** A file stands in for the connection to the proxy's port for probes. Without it, the connection is refused. */
+  public withProxy(state: string): void {
+    this.write('proxy/state', `HTTP/1.1 200 OK\r\ncontent-type: text/plain\r\n\r\n${state}`);
   }
 
   /** The pods that were made promotable because of their volumes. */

@@ -23,3 +23,17 @@ test('a port without TLS gets a second section, which checks the servers over TL
   expect(primary).toMatch(/bind :+6380[^]*server 0 \S+:6379 port 6379 .* maxconn 1650$/m);
   expect(plain).toMatch(/tcp-check send[^]*bind :+6382[^]*server 0 \S+:6381 port 6379 .* maxconn 1650$/m);
 });
+
+test('clients leave connections for the probes, also with few files', () => {
+  const pod = new Pod();
+  pod.write('files/valkey.conf', 'port 6381\nmaxclients 10000\n');
+  pod.write('files/limited.sh', 'ulimit -n 2000\n. "$FILES/proxy.sh"\n');
+  pod.command('bin/haproxy');
+  pod.start('limited.sh');
+  const configuration = pod.read('tmp/haproxy.cfg');
+  pod.remove();
+  expect(configuration.match(/(?<=^ {2}maxconn )\d+$/gm)).toEqual(['450', '450', '50']);
+  expect(configuration).toMatch(
+    /^frontend state\n {2}bind :+6383[^]*be_conn_free\(primary\)[^]*be_conn_free\(plain\)/m,
+  );
+});

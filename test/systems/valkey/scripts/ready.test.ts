@@ -2,46 +2,67 @@ import { here, known, MOMENT, peer, Pod, sentinel } from './pod';
 import { Answer } from '../../../render/builtin/scripts/sandbox';
 
 let pod: Pod;
-beforeEach(() => (pod = new Pod()));
+beforeEach(() => {
+  pod = new Pod();
+  pod.withProxy('master');
+});
 afterEach(() => pod.remove());
 
-const PROXY = { when: 'localhost -p 6380 ping', out: 'PONG\n' };
 const SYNCED = ['loading:0', 'role:slave', 'master_link_status:up'];
 const sees = (state = {}) => sentinel(1, 'replicas', ...known(0, state), ...known(2));
 const probe = (info: string[], ...answers: Answer[]) =>
   pod.start('ready.sh', [here('info', ...info), here('config set', 'OK'), ...answers]);
 
 test.each<[string, string[], Answer[], string]>([
-  ['a server that waits to start', [], [PROXY], 'has not started'],
-  ['a server that loads its volume', ['loading:1', 'async_loading:0', 'role:master'], [PROXY], 'is loading'],
+  ['a server that waits to start', [], [], 'has not started'],
+  ['a server that loads its volume', ['loading:1', 'async_loading:0', 'role:master'], [], 'is loading'],
   [
     'a replica that has never reached the primary',
     ['loading:0', 'role:slave', 'master_link_down_since_seconds:-1'],
-    [PROXY],
+    [],
     'has not copied',
   ],
-  ['a pod whose proxy leads nowhere', SYNCED, [], 'the proxy finds no primary'],
   [
     'a replica whose name a Sentinel does not resolve',
     SYNCED,
-    [PROXY, sees({ flags: 'slave,disconnected' })],
+    [sees({ flags: 'slave,disconnected' })],
     'is not connected',
   ],
-  [
-    'a replica that a Sentinel looks for at its former address',
-    SYNCED,
-    [PROXY, sees({ replyAge: 9000 })],
-    'is not connected',
-  ],
+  ['a replica that a Sentinel looks for at its former address', SYNCED, [sees({ replyAge: 9000 })], 'is not connected'],
 ])('%s is not Ready', (_, info, answers, reason) => {
   expect(probe(info, ...answers)).toMatchObject({ code: 1, out: expect.stringContaining(reason) });
 });
 
 test('a replica becomes Ready and promotable although a pod is down, and stays Ready without its primary', () => {
-  expect(probe(SYNCED, PROXY, sees()).code).toBe(0);
+  expect(probe(SYNCED, sees()).code).toBe(0);
   expect(pod.calls().join()).toContain('config set replica-priority 100');
   expect(probe(['loading:0', 'role:slave', 'master_link_status:down']).code).toBe(0);
   expect(probe(['loading:0', 'role:slave', 'master_sync_in_progress:1']).code).toBe(1);
+});
+
+test.each([
+  ['leads nowhere', 'none', 1],
+  ['has no free connection', 'full', 0],
+])('a restarted server beside a proxy that %s', (_, state, code) => {
+  pod.withProxy(state);
+  expect(probe(SYNCED).code).toBe(code);
+  expect(pod.calls().join()).not.toContain('6380');
+});
+
+test('the proxy of an earlier release is asked at the port of the clients', () => {
+  pod.environment.PROXY_STATE = pod.path('no/port');
+  expect(probe(SYNCED)).toMatchObject({ code: 1, out: 'the proxy finds no primary that accepts writes\n' });
+  expect(probe(SYNCED, { when: 'localhost -p 6380 role', out: 'master\n7\n' }).code).toBe(0);
+});
+
+test.each([
+  ['has no free connection', 'AUTH failed: ERR max number of clients reached', 0],
+  ['has none, and closes it before the login', 'Error: Broken pipe', 0],
+  ['has stopped', 'Could not connect to Valkey at /tmp/valkey.sock: No such file or directory', 1],
+])('a server that was Ready and %s', (_, err, code) => {
+  expect(pod.start('ready.sh', [{ err, code: 1 }]).code).toBe(1);
+  expect(probe(SYNCED).code).toBe(0);
+  expect(pod.start('ready.sh', [{ err, code: 1 }]).code).toBe(code);
 });
 
 test.each<[string, string[], string, boolean]>([
