@@ -8,7 +8,7 @@ export function isSameKafkaAddress(one: string, other: string): boolean {
 }
 
 /** Returns the hosts. A Service has the same one with and without the domain of its Kubernetes cluster. */
-function hostsOf(address: string): string[] {
+export function hostsOf(address: string): string[] {
   return address.split(',').map((server) =>
     server
       .trim()

@@ -9,7 +9,7 @@ import { refuse } from '../../../core/guarantees/message';
 import { refuseUnlessAccepted } from '../../../core/guarantees/named-violations';
 import { Rule } from '../../../core/guarantees/rule';
 import { addValidation } from '../../../core/guarantees/validation';
-import { memoize } from '../../../core/manifests/lookups';
+import { indexBy } from '../../../core/manifests/lookups';
 import { DestinationPlan, GuaranteeFacts } from '../../../core/plan';
 import { IClusterOperator } from '../../../render/operator/cluster-operator';
 import { ClusterUsers } from '../../../workloads/cluster/clients/cluster-users';
@@ -17,7 +17,8 @@ import { hasPassword } from '../../../workloads/cluster/clients/connection-secre
 import { Connection } from '../../../workloads/cluster/clients/grant-values';
 import { ClusterName, crossNamespaceName } from '../../../workloads/cluster/clients/secret-copies';
 import { declaredContents } from '../../../workloads/cluster/declared-contents';
-import { isSameServer } from '../../../workloads/cluster/existing/same-server';
+import { isSameServer, qualifyHosts } from '../../../workloads/cluster/existing/same-server';
+import { hostsOf } from '../../../workloads/stream/kafka-address';
 import { KafkaGrantOptions, KafkaTopic, KafkaTopicOptions, TopicContext, warnOfRemovalPolicy } from '../kafka-topic';
 import { KafkaUser, KafkaAcl } from '../kafka-user';
 import { kafkaVariables } from '../kafka-variables';
@@ -52,6 +53,10 @@ export interface KafkaFacts {
 
 /** The topics of a declared or existing cluster, and the workloads that use them. */
 export class KafkaClients {
+  private static readonly findByHost = indexBy((cluster: KafkaClients) => cluster.hostSpellings());
+
+  /** The number of clusters that the app had before this one. */
+  private readonly position: number;
   private readonly topics = new Map<string, KafkaTopic>();
   /** The names of the topics by their names in metrics. */
   private readonly topicsByMetricName = new Map<string, string>();
@@ -62,7 +67,9 @@ export class KafkaClients {
     private readonly users: ClusterUsers<KafkaUser>,
     public readonly facts: KafkaFacts,
   ) {
-    clustersOfApp(cluster.node.root).push(this);
+    const earlier = clustersByApp.get(cluster.node.root) ?? [];
+    this.position = earlier.length;
+    clustersByApp.set(cluster.node.root, [...earlier, this]);
     addValidation(cluster, () => this.checkAcls());
   }
 
@@ -238,21 +245,33 @@ export class KafkaClients {
   private checkAcls(): void {
     const { node } = this.cluster;
     const host = this.asGroupHost();
+    const clusters = this.findClustersWithCommonHost();
     checkDerivedGroups(
       host,
-      clustersOfApp(node.root).map((other) => other.asGroupHost()),
+      clusters.map((other) => other.asGroupHost()),
     );
-    this.checkSharedBrokers();
+    this.checkSharedBrokers(clusters);
     if (this.facts.createsAcls) {
       checkInternalPrefixes(host.clients, [...this.topics.keys()]);
       checkTransactionalIds(node.path, host.users, host.clients);
     }
   }
 
+  /** Returns the clusters that may have this one's brokers, itself included. Comparing all would be quadratic. */
+  private findClustersWithCommonHost(): KafkaClients[] {
+    const clusters = clustersByApp.get(this.cluster.node.root)!;
+    const found = new Set(this.hostSpellings().flatMap((host) => KafkaClients.findByHost(clusters, host)));
+    return [...found].sort((one, other) => one.position - other.position);
+  }
+
+  /** Returns the hosts as `isSameKafkaAddress()` and `isSameServer()` compare them. */
+  private hostSpellings(): string[] {
+    return [...hostsOf(this.addresses), ...qualifyHosts(this.asBrokerUse())];
+  }
+
   /** Compares the topics and consumers with those of earlier constructs, so that one construct accepts a risk. */
-  private checkSharedBrokers(): void {
-    const { path, root } = this.cluster.node;
-    const clusters = clustersOfApp(root);
+  private checkSharedBrokers(clusters: KafkaClients[]): void {
+    const { path } = this.cluster.node;
     const use = this.asBrokerUse();
     const earlier = clusters.slice(0, clusters.indexOf(this)).filter((other) => isSameServer(use, other.asBrokerUse()));
     for (const other of earlier) checkTopicsAgree(use, other.asBrokerUse());
@@ -286,7 +305,7 @@ export class KafkaClients {
   }
 }
 
-const clustersOfApp = memoize<KafkaClients[], IConstruct>(() => []);
+const clustersByApp = new WeakMap<IConstruct, readonly KafkaClients[]>();
 
 /** TransactionStateManagerConfig.TRANSACTIONS_MAX_TIMEOUT_MS_DEFAULT: 15 minutes. */
 const DEFAULT_MAX_TRANSACTION_MS = 15 * 60 * 1000;

@@ -18,7 +18,8 @@ export function isSameServer(one: ServerHosts, other: ServerHosts): boolean {
   return shared.length > 0 && Platform._appliedTo(one.cluster) === Platform._appliedTo(other.cluster);
 }
 
-function qualifyHosts({ cluster, hosts }: ServerHosts): string[] {
+/** Returns the hosts, with the namespace in the name of a Service. */
+export function qualifyHosts({ cluster, hosts }: ServerHosts): string[] {
   return hosts
     .map((host) => host.trim().toLowerCase())
     .map((host) => (/[.:]/.test(host) ? host.replace(/\.svc\..*/, '.svc') : `${host}.${cluster.namespaceName}.svc`));

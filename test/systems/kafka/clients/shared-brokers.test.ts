@@ -1,6 +1,13 @@
 import { App, Chart } from 'cdk8s';
 import { Deployment, Secret } from 'cdk8s-plus-27';
-import { ExistingKafkaProps, KafkaCluster, KafkaTopicOptions, SecretSync, ServerCa } from '../../../../src';
+import {
+  ExistingKafkaProps,
+  KafkaCluster,
+  KafkaTopicOptions,
+  KafkaVersion,
+  SecretSync,
+  ServerCa,
+} from '../../../../src';
 import { Shop } from '../../../fixtures/shop';
 import { expectAcceptableError } from '../../../risks';
 
@@ -85,4 +92,20 @@ describe('a topic that two constructs declare', () => {
   test('may be described in part without admin', () => {
     expect(() => synth(forever, { props, options: { partitions: 1 } })).not.toThrow();
   });
+});
+
+test('the work for a cluster does not grow with the number of unrelated clusters', () => {
+  const readsOfAddress = (count: number) => {
+    const app = new App();
+    const [first] = Array.from({ length: count }, (_, i) =>
+      KafkaCluster.development(new Chart(app, `shop-${i}`, { namespace: `shop-${i}` }), 'events', {
+        version: KafkaVersion.V4_3_1,
+      }),
+    );
+    const read = jest.spyOn(first, 'bootstrapServers');
+    app.synthYaml();
+    return read.mock.calls.length;
+  };
+  expect(readsOfAddress(2)).toBeGreaterThan(0);
+  expect(readsOfAddress(5)).toBe(readsOfAddress(2));
 });
