@@ -31,3 +31,9 @@ export function indexBy<T>(keysOf: (item: T) => readonly string[]): (items: read
   const indexOf = memoize((items: readonly T[]) => groupByKeys(items, keysOf));
   return (items, key) => indexOf(items).get(key) ?? [];
 }
+
+/** Returns the match of a sticky pattern at an index of a text. */
+export function matchAt(sticky: RegExp, text: string, index: number): RegExpExecArray | null {
+  sticky.lastIndex = index;
+  return sticky.exec(text);
+}

@@ -3,6 +3,7 @@
  */
 
 import { isInSecretCollection, isSecretName, SECRET_STEM } from './secret-names';
+import { matchAt } from '../manifests/lookups';
 import { at, isMap, scalarText } from '../manifests/value';
 
 export const HIDDEN_VALUE = '(hidden)';
@@ -104,7 +105,11 @@ const SECRETS_IN_LINES: readonly [line: RegExp, secret: RegExp][] = [
   [/\buser_/, /(?<=\buser_[\w.-]{1,99}=")[^"]+/g],
 ];
 
+/** Most values are such a word, which has no assignment and is shorter than each of the `SECRET_FORMS`. */
+const SHORT_WORD = /^[\w./-]{0,19}$/;
+
 function hideInText(text: string, isValue: boolean): string {
+  if (SHORT_WORD.test(text)) return text;
   const hideMatches = (whole: string, pattern: RegExp) =>
     whole.replace(pattern, (found) => (mayBeSecret(found.replace(/^[^:]*:(?=\$|\{\{)/, '')) ? HIDDEN_VALUE : found));
   const hidden = SECRET_FORMS.reduce(hideMatches, text);
@@ -149,11 +154,6 @@ const QUERY_VALUE = /[^\s&"']+/y;
 const REST_OF_LINE = /(?:[ \t]+[^\s-]\S*)*/y;
 const AT_LINE_START = /(?<=^[ \t]{0,99}(?:- |export |# ?)?["']?)/my;
 const AT_VALUE_END = /[ \t]*(?:$|[,}"']|\\n)/my;
-
-function matchAt(pattern: RegExp, text: string, index: number): RegExpExecArray | null {
-  pattern.lastIndex = index;
-  return pattern.exec(text);
-}
 
 /** Hides the values after the names of secrets, in the syntax of options, shells, YAML, JSON, XML and SQL. */
 function hideAssignments(text: string, isValue: boolean): string {

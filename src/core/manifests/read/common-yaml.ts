@@ -5,6 +5,7 @@
  */
 
 import { parsePlainScalar } from './plain-value';
+import { matchAt } from '../lookups';
 
 /** What js-yaml shows of the node that it reads. */
 interface ParserState {
@@ -51,7 +52,7 @@ function createLoader(): (text: string) => unknown {
 }
 
 function checkNode(event: 'open' | 'close', state: ParserState): void {
-  if (event === 'open' ? matchesAt(AFTER_QUESTION_MARK, state.input, state.position) : !isCommonNode(state)) giveUp();
+  if (event === 'open' ? matchAt(AFTER_QUESTION_MARK, state.input, state.position) : !isCommonNode(state)) giveUp();
 }
 
 function isCommonNode({ input, position, anchor, tag, kind, result }: ParserState): boolean {
@@ -63,12 +64,7 @@ function isCommonNode({ input, position, anchor, tag, kind, result }: ParserStat
   if (kind === 'mapping' && input[position - 1] === '}' && Object.values(result).includes(null)) return false;
   // js-yaml adds the items of an outer list to an inner one that ends with an empty item
   if (kind === 'sequence' && result.includes(null)) return false;
-  return /\s/.test(input[position - 1]) || matchesAt(AFTER_VALUE, input, position);
-}
-
-function matchesAt(sticky: RegExp, text: string, offset: number): boolean {
-  sticky.lastIndex = offset;
-  return sticky.test(text);
+  return /\s/.test(input[position - 1]) || matchAt(AFTER_VALUE, input, position) !== null;
 }
 
 function giveUp(): never {

@@ -1,6 +1,7 @@
 import { Inventory } from './inventory';
 import { readContainerSources, readFieldSources, SettingSource } from './setting-sources';
 import { KubeObject } from '../../../core/manifests/kube-object';
+import { matchAt } from '../../../core/manifests/lookups';
 import { Fields } from '../../../core/manifests/value';
 import { SourcedValue, UncertainCondition } from '../system';
 import { decidingField } from '../words';
@@ -86,11 +87,7 @@ export class Settings {
   /** Returns the values of a setting in all texts. The last one in a text decides. */
   public valuesInTexts(name: string): SourcedValue<string>[] {
     return this.texts.flatMap(({ object, label, text }) =>
-      [...text.matchAll(patternsForSetting(name).text)]
-        .map(([, assigned, spaced, ...forms]) => ({
-          key: assigned ?? spaced,
-          value: (forms.find((form) => form !== undefined) ?? '').trim(),
-        }))
+      findAssignments(text, name)
         .filter(({ value }) => !value.includes('$'))
         .slice(-1)
         .map(({ key, value }) => ({ value, field: decidingField(object, `${label} ${key}`, value) })),
@@ -130,21 +127,43 @@ export class Settings {
   }
 }
 
-const PATTERN_CACHE = new Map<string, { variable: RegExp; text: RegExp }>();
+const PATTERN_CACHE = new Map<string, { variable: RegExp; key: RegExp }>();
 
-function patternsForSetting(name: string): { variable: RegExp; text: RegExp } {
+function patternsForSetting(name: string): { variable: RegExp; key: RegExp } {
   const cached = PATTERN_CACHE.get(name);
   if (cached) return cached;
   const key = name.replace(/[._-]/g, '[._-]');
-  const value = '(?:"([^"\\n]*)"|\'([^\'\\n]*)\'|\\[([^\\]\\n]*)\\]|([^\\s"\';]+))';
-  // `key=value` and `key: value` may be anywhere; `key value` only at the start of a line or as an option
-  const assigned = `(?<![\\w.$-]|\\$\\{)(?:--|-[DE]|[A-Z_]{1,40}_)?(${key})["']?[ \\t]*[=:]`;
-  const patterns = {
-    variable: new RegExp(`(?:^|_)${key}$`, 'i'),
-    text: new RegExp(`(?:${assigned}|(?:^[ \\t]*|--)(${key})[ \\t])[ \\t]*${value}`, 'gim'),
-  };
+  const patterns = { variable: new RegExp(`(?:^|_)${key}$`, 'i'), key: new RegExp(key, 'gi') };
   PATTERN_CACHE.set(name, patterns);
   return patterns;
+}
+
+const VALUE = String.raw`[ \t]*(?:"([^"\n]*)"|'([^'\n]*)'|\[([^\]\n]*)\]|([^\s"';]+))`;
+
+/**
+ * What precedes and follows the key of a setting. `key=value` and `key: value` may be anywhere; `key value` only at the
+ * start of a line or as an option. They are not in the pattern of each setting, which would be slow to compile and run.
+ */
+const ASSIGNMENT_FORMS = [
+  {
+    before: /(?<=(?<![\w.$-]|\$\{)(?:--|-[DE]|[A-Z_]{1,40}_)?)/iy,
+    after: RegExp(String.raw`["']?[ \t]*[=:]${VALUE}`, 'y'),
+  },
+  { before: /(?<=^[ \t]*|--)/my, after: RegExp(String.raw`[ \t]${VALUE}`, 'y') },
+];
+
+/** Returns the assignments to a setting in a text, with its key as it is written there. */
+function findAssignments(text: string, name: string): { key: string; value: string }[] {
+  let end = 0;
+  return [...text.matchAll(patternsForSetting(name).key)].flatMap(({ 0: key, index }) => {
+    const [assigned] = ASSIGNMENT_FORMS.flatMap(({ before, after }) => {
+      const rest = index >= end && matchAt(before, text, index) && matchAt(after, text, index + key.length);
+      return rest ? [rest] : [];
+    });
+    if (!assigned) return [];
+    end = assigned.index + assigned[0].length;
+    return { key, value: assigned.slice(1).join('').trim() };
+  });
 }
 
 /**
