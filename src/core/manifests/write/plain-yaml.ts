@@ -9,8 +9,11 @@ import { isMap } from '../value';
 /** The writer of cdk8s. */
 type Stringify = (document: unknown) => string;
 
-/** Texts that no version of YAML quotes: longer than `false`, and unlike the number `e10000`. */
-const PLAIN = /^(?![eE][-+]?\d+$)[a-zA-Z][\w./-]{5,}$/;
+/**
+ * Texts that no version of YAML quotes: longer than `false`, unlike the number `e10000`, and without the colon of a key
+ * or a comment.
+ */
+const PLAIN = /^(?![eE][-+]?\d+$)(?!.*(: | #))[a-zA-Z/][ -~]{5,}(?<![: ])$/;
 /** Keys that are written like values. */
 const SIMPLE_KEY = /^\w[\w./-]{0,300}$/;
 /** Contains each form that this module writes itself. */

@@ -61,6 +61,18 @@ test('any document has the same bytes as with cdk8s', () => {
   );
 });
 
+test('a line of any printable characters has the same bytes as with cdk8s', () => {
+  const write = fasterWriter(ofCdk8s);
+  const rest = fc.string({ unit: fc.oneof(fc.string({ minLength: 1, maxLength: 1 }), fc.constantFrom(...' :#1')) });
+  fc.assert(
+    fc.property(fc.constantFrom('order', '/data', 'e1000'), rest, (start, end) => {
+      const document = { text: start + end, list: [start + end] };
+      expect(write(document)).toBe(ofCdk8s(document));
+    }),
+    { numRuns: 2000 },
+  );
+});
+
 test('cdk8s is asked once for each text that may need quotes, and for no whole document', () => {
   const asked = jest.fn(ofCdk8s);
   const write = fasterWriter(asked);
