@@ -16,6 +16,12 @@ const EXPORTS = Object.values(types)
 /** Nearly all programs need what this file imports. As a part of each entry it is one bundle, and not a hundred. */
 const COMMON = 'src/workloads/cluster/data-cluster.ts';
 
+/** The parser of js-yaml as one file. The package has 25, and its `exports` make Node.js load the resolver of ES modules. */
+const JS_YAML = 'js-yaml.js';
+
+/** Modules of Node.js that are slow to load, and that most runs don't need. Only functions are imported from them. */
+const LATE_MODULES = ['"child_process"', '"crypto"', '"zlib"'];
+
 /** The exports of a folder are loaded together. Each folder in that of a system, such as an operator's, is loaded alone. */
 function entryOf(file) {
   const folders = file.split('/').slice(1, -1);
@@ -46,7 +52,7 @@ function completedSource(file) {
   return [
     text.includes('__dirname') ? `const __dirname = ${own(dirname(file))};` : '',
     requiresByPath ? `import { createRequire } from 'module'; const require = createRequire(${own(file)});` : '',
-    text,
+    text.replace("require('js-yaml')", `require(__lib + '/${JS_YAML}')`),
     ...classes,
   ].join('');
 }
@@ -66,6 +72,14 @@ const SOURCES = {
   },
 };
 
+function toRequire(_, names, from) {
+  if (!names) return `require(${from});`;
+  if (!LATE_MODULES.includes(from)) return `const ${names.replaceAll(' as ', ': ')} = require(${from});`;
+  return [...names.matchAll(/(\w+)(?: as (\w+))?/g)]
+    .map(([, name, alias = name]) => `const ${alias} = (...args) => require(${from}).${name}(...args);`)
+    .join('\n');
+}
+
 /** esbuild shares code between bundles only as ES modules, and its own conversion would put two getters before each import. */
 function toCommonJs({ path, text }, { imports }) {
   const statement = /^import (?:(\{[^}]*\}) from )?(".*");$/gm;
@@ -73,7 +87,7 @@ function toCommonJs({ path, text }, { imports }) {
     throw new Error(`${path} has a default import, an import of a namespace, or a text that looks like an import. Import by name.`);
   }
   const converted = text
-    .replace(statement, (_, names, from) => `${names ? `const ${names.replaceAll(' as ', ': ')} = ` : ''}require(${from});`)
+    .replace(statement, toRequire)
     .replace(/\nexport (\{[^}]*\});\n$/, (_, names) => `\nmodule.exports = ${names.replace(/(\S+) as (\w+)/g, '$2: $1')};\n`);
   const lib = text.includes('__lib') ? `const __lib = require("path").join(__dirname, "${pathFrom(dirname(path), 'lib')}");\n` : '';
   return `"use strict";\n${lib}${converted}`;
@@ -116,4 +130,11 @@ const libraryEntries = [...new Set(EXPORTS.map(({ entry }) => entry))].map((entr
 for (const file of filesIn('lib')) if (file.endsWith('.js')) rmSync(file);
 await bundle([atOwnPath('src/core/prop-check/exports.ts'), ...libraryEntries], 'bundles');
 await bundle(commandEntries().map(atOwnPath), 'cli/bundles');
+await build({
+  stdin: { contents: "export { load, Schema, Type } from 'js-yaml';", resolveDir: '.' },
+  outfile: `lib/${JS_YAML}`,
+  bundle: true,
+  format: 'cjs',
+  target: 'node20',
+});
 writeFileSync('lib/index.js', INDEX);

@@ -93,7 +93,7 @@ describe('bin/cdk8s-data as a process', () => {
     (line) => {
       const files = loadedBy(...line.split(' '));
       const isForHelp =
-        /^cli\/(main|command\/[-\w]+|\w+\/usage)\.ts$|\/(usage-error|message|warning-log|user-calls|user-frames|python|nearest|operators|release|value|json-text|secret-names|hide-secrets|library-version)\.ts$/;
+        /^cli\/(main|command\/[-\w]+|\w+\/usage)\.ts$|\/(usage-error|message|warning-log|user-calls|user-frames|python|nearest|operators|release|value|lookups|json-text|secret-names|hide-secrets|library-version)\.ts$/;
       expect(files).toContain('cli/main.ts');
       expect(files.filter((file) => !isForHelp.test(file))).toEqual([]);
     },
@@ -121,6 +121,19 @@ describe('bin/cdk8s-data as a process', () => {
     };
     const common = stringify(ours());
     expect([loadsIt(common), loadsIt(common.replace('name: store', 'name: &name store'))]).toEqual([false, true]);
+  });
+
+  test('survives reads YAML with one file of js-yaml, and loads no module for hashes, archives or processes', () => {
+    const list = write(
+      'modules.js',
+      "process.on('exit', () => console.error([...Object.keys(require.cache), ...process.moduleLoadList].join('\\n')));",
+    );
+    const words = ['--require', list, LAUNCHER, 'survives', write('store.yaml', stringify(ours()))];
+    const { stderr } = spawnSync(process.execPath, words, { encoding: 'utf8' });
+    expect(stderr.match(/js-yaml.*|^NativeModule (fs|crypto|zlib|child_process)$/gm)).toEqual([
+      'js-yaml.js',
+      'NativeModule fs',
+    ]);
   });
 
   test('reads standard input to its end, such as the output of kubectl or helm', () => {

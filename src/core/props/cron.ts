@@ -59,7 +59,7 @@ const SECONDS_PER_UNIT: Readonly<Record<string, number>> = {
   µs: 1e-6,
   ns: 1e-9,
 };
-const DURATION_PART = /(\d+\.?\d*|\.\d+)(h|ms|m|s|us|µs|ns)/g;
+const DURATION_PART = /(\d+\.?\d*|\.\d+)(h|ms|m|s|us|\u00b5s|ns)/g;
 
 /** Returns the schedule with single spaces. */
 export function normalizeCronSpaces(schedule: string): string {

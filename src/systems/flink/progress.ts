@@ -67,7 +67,7 @@ const UNITS: [RegExp, number][] = [
   [/^(m|min|minutes?)$/, 60],
   [/^(s|secs?|seconds?)$/, 1],
   [/^(ms|millis?|milliseconds?)?$/, 1e-3],
-  [/^(µs|micros?|microseconds?)$/, 1e-6],
+  [/^(\u00b5s|micros?|microseconds?)$/, 1e-6],
   [/^(ns|nanos?|nanoseconds?)$/, 1e-9],
 ];
 
