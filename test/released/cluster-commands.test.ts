@@ -6,7 +6,7 @@ import { CommandResult } from '../../src/cli/command/result';
 import { run as preflight } from '../../src/cli/preflight/cli';
 import { run as status } from '../../src/cli/status/cli';
 import { FakeCluster } from '../cli/cluster/fake-cluster';
-import { withSecrets } from '../cli/cluster/installed';
+import { moveToDefaultPlace, withSecrets } from '../cli/cluster/installed';
 
 const RELEASE = '57dafa72';
 
@@ -15,6 +15,8 @@ function loadCluster(name: string): FakeCluster {
   const { objects, version, served, logs, forbidden } = JSON.parse(releasedText(RELEASE, `${name}-cluster.json`));
   // that release's `status` listed no Secrets, so its clusters have none
   const cluster = new FakeCluster(name.startsWith('status/') ? withSecrets(objects) : objects);
+  // that release's `preflight` did not see that the NetworkPolicies refuse this operator
+  if (cluster.find('Deployment', 'cnpg')) moveToDefaultPlace(cluster.find('Deployment', 'cnpg'));
   cluster.version = version;
   cluster.served = served;
   cluster.logs = logs;

@@ -16,7 +16,7 @@ import { OPERATOR_CATALOGUE } from '../../catalogue/operators';
 import { CONSTRUCTS } from '../../catalogue/systems';
 import { formatCount } from '../../core/guarantees/words';
 import { isStandardKind } from '../../core/manifests/kinds';
-import { groupKindOf, KubeObject, labelOf, namespaceOf, objectNameOf } from '../../core/manifests/kube-object';
+import { groupKindOf, KubeObject, namespaceOf, objectNameOf } from '../../core/manifests/kube-object';
 import { groupByKeys } from '../../core/manifests/lookups';
 import { at, asMaps } from '../../core/manifests/value';
 import {
@@ -31,8 +31,14 @@ import { PROMETHEUS_OPERATOR } from '../../operators/prometheus/release';
 import { CatalogueEntry, isVersion, findVersionProblem } from '../../operators/vendor/entry';
 import { MINOR_WITH_LIMIT_PER_INDEX } from '../../render/builtin/jobs/sweep';
 import { NAME_LABEL } from '../../render/builtin/names';
-import { podSpecOf } from '../../support/model/read/workload';
 import { groupOfVersion } from '../cluster/lists';
+import {
+  findControllers,
+  findOperatorOfGroup,
+  findRefusedOperator,
+  findVersionedImage,
+  isController,
+} from '../cluster/operators';
 
 /** Returns 34 for `v1.34.2-gke.1500`. */
 export function parseKubernetesMinor(version: string): number {
@@ -89,10 +95,6 @@ export const checkVersion: PreflightCheck = ({ podSets }, { version }) => {
   return findingsOrPassed(findings, `Kubernetes ${version.value}`);
 };
 
-function findOperatorOfGroup(group: string): CatalogueEntry | undefined {
-  return OPERATOR_CATALOGUE.find(({ crdNames }) => crdNames.some((name) => name.replace(/^[^.]*\./, '') === group));
-}
-
 function installHint(operator: CatalogueEntry): string {
   const step = `install ${operator.name}, or add the construct ${operator.constructName} (docs/operators/README.md)`;
   if (operator === CERT_MANAGER) return `${step}, or bring your own with Certificates.secrets()`;
@@ -136,45 +138,6 @@ export const checkKinds: PreflightCheck = (requirements, { resources, versionsBy
   return findingsOrPassed(findings, `${formatCount(kinds, 'kind')}, which the cluster serves or the manifests define`);
 };
 
-/** Returns the last two segments of an image's repository, which a mirror keeps: `jetstack/cert-manager-controller`. */
-function repositorySuffix(image: unknown): string {
-  return String(image)
-    .replace(/@.*|:[^/]*$/g, '')
-    .split('/')
-    .slice(-2)
-    .join('/');
-}
-
-function findVersionedImage({ versionedImages = [] }: CatalogueEntry, deployment: KubeObject): string | undefined {
-  const images = asMaps(podSpecOf(deployment).containers).map(({ image }) => String(image));
-  return images.find((image) => versionedImages.map(repositorySuffix).includes(repositorySuffix(image)));
-}
-
-/**
- * Whether a Deployment runs the operator. Owned Deployments are excluded, because those that the operator creates may
- * have its image, unless the owner is OpenShift's Operator Lifecycle Manager.
- */
-function isController(operator: CatalogueEntry, deployment: KubeObject): boolean {
-  if (asMaps(deployment.metadata.ownerReferences).some(({ kind }) => kind !== 'ClusterServiceVersion')) return false;
-  return (
-    operator.controllers.some(({ name }) => name === objectNameOf(deployment).name) ||
-    labelOf(deployment, NAME_LABEL) === operator.name ||
-    findVersionedImage(operator, deployment) !== undefined
-  );
-}
-
-function watchesNamespace({ watch }: CatalogueEntry, deployment: KubeObject, namespace: string): boolean {
-  const variables = asMaps(podSpecOf(deployment).containers).flatMap(({ env }) => asMaps(env));
-  const variable = variables.find(({ name }) => name === (watch?.variable ?? 'WATCH_NAMESPACE'));
-  if (at(variable, 'valueFrom', 'fieldRef', 'fieldPath') === 'metadata.namespace') {
-    return namespaceOf(deployment) === namespace;
-  }
-  const names = String(variable?.value ?? '')
-    .split(/[\s,]+/)
-    .filter(Boolean);
-  return names.length === 0 || names.includes('*') || names.includes(namespace);
-}
-
 function operatorFindings(
   operator: CatalogueEntry,
   namespaces: readonly string[],
@@ -189,12 +152,8 @@ function operatorFindings(
       { outcome, text: `the cluster has the CRDs of ${name}, but no Deployment of it`, fix: installHint(operator) },
     ];
   }
-  const unwatched = namespaces.filter(
-    (one) => !controllers.some((deployment) => watchesNamespace(operator, deployment, one)),
-  );
-  const responsible = controllers.filter((deployment) =>
-    namespaces.some((one) => watchesNamespace(operator, deployment, one)),
-  );
+  const unwatched = namespaces.filter((one) => findControllers(operator, controllers, one).length === 0);
+  const responsible = [...new Set(namespaces.flatMap((one) => findControllers(operator, controllers, one)))];
   const findings = responsible.flatMap((deployment): PreflightFinding[] => {
     const place = `${namespaceOf(deployment)}/${objectNameOf(deployment).name}`;
     if (!(deployment.status?.availableReplicas > 0)) {
@@ -232,7 +191,13 @@ export const checkOperators: PreflightCheck = (requirements, { deployments, reso
   const findings = needed.flatMap((operator) =>
     operatorFindings(operator, [...new Set(byGroup.get(operator.name)?.map(namespaceOf))], deployments.value),
   );
-  const adjusted = findings.map((one): PreflightFinding =>
+  const refusals = operated.flatMap((resource): PreflightFinding[] => {
+    const refused = findRefusedOperator(resource, requirements.inventory, deployments.value);
+    if (!refused) return [];
+    const { policy, text, fix } = refused;
+    return [{ outcome: 'failed', text: `a NetworkPolicy ${text}`, objects: objectReferences(policy), fix }];
+  });
+  const adjusted = [...findings, ...refusals].map((one): PreflightFinding =>
     requirements.hasReleases ? { ...one, outcome: 'warning' } : one,
   );
   return findingsOrPassed(adjusted, `running: ${names}`);

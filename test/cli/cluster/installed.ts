@@ -142,3 +142,9 @@ export function warning(about: Fields, reason: string, message: string): KubeObj
     lastTimestamp: hoursAgo(0),
   });
 }
+
+/** Gives the Deployment of CloudNativePG the namespace and the labels of its release. */
+export function moveToDefaultPlace({ metadata, spec }: Fields): void {
+  metadata.namespace = 'cnpg-system';
+  spec.template.metadata = { labels: { 'app.kubernetes.io/name': 'cloudnative-pg' } };
+}

@@ -22,7 +22,7 @@ import { appsOf, NAMES } from '../../examples/programs';
 import { EXAMPLES } from '../../examples/snapshot';
 import { Folders } from '../check/folders';
 import { FakeCluster } from '../cluster/fake-cluster';
-import { condition, installed, manifestsOf, readyPod, site, stored } from '../cluster/installed';
+import { condition, installed, manifestsOf, moveToDefaultPlace, readyPod, site, stored } from '../cluster/installed';
 import { deployment } from '../model/manifests';
 import { CLOUDNATIVE_PG, KAFKA, POSTGRES, VALKEY } from '../status/programs';
 
@@ -52,6 +52,7 @@ function readyFor(manifests: readonly KubeObject[]): FakeCluster {
     controller('barman-cloud', 'ghcr.io/cloudnative-pg/plugin-barman-cloud:v0.15.0'),
     stored('v1/Secret', 'web-password', { data: { password: 'aHVudGVyMg==' } }),
   ]);
+  moveToDefaultPlace(cluster.find('Deployment', 'cnpg'));
   for (const node of 'abc') {
     cluster.find('Node', node).status.allocatable = { 'cpu': '16', 'memory': '64Gi', 'ephemeral-storage': '100Gi' };
   }
@@ -152,6 +153,12 @@ test.each<[string, KubeObject[], (cluster: FakeCluster) => unknown, RegExp]>([
     (c) =>
       c.find('Deployment', 'cnpg').spec.template.spec.containers[0].env.push({ name: 'WATCH_NAMESPACE', value: 'a,b' }),
     /^failed operators: cloudnative-pg does not watch shop/,
+  ],
+  [
+    'the policies admit it from another namespace',
+    CLOUDNATIVE_PG,
+    (c) => (c.find('Deployment', 'cnpg').metadata.namespace = 'operators'),
+    /^failed operators: .* from cnpg-system, but it runs in operators \[NetworkPolicy\/db\] -> write namespaceName: 'operators'/,
   ],
   [
     'the namespace is missing',
