@@ -34,7 +34,7 @@ export interface SystemSupport {
   readonly clusterIdVariables?: readonly string[];
   /** The custom resources that start its backups. */
   readonly backupSchedule?: BackupScheduleKind;
-  /** The errors in its logs that `status` explains. */
+  /** The errors in its logs and in the status of its custom resources that `status` explains. */
   readonly logErrors?: readonly LogError[];
   /** For `cost`: the pods of those of its custom resources that run no servers. */
   readonly usageReaders?: readonly UsageReader[];
@@ -131,4 +131,6 @@ export interface LogError {
   readonly evidence?: RegExp;
   readonly text: string;
   readonly nextStep: string;
+  /** Whether it explains the other problems of its system. */
+  readonly isRootCause?: boolean;
 }

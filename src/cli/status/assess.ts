@@ -1,11 +1,11 @@
-import { runHealthChecks } from './deep';
+import { HealthChecks } from './deep';
 import { groupObjects } from './groups';
 import { listLeftovers } from './leftovers';
 import { withLogs } from './logs';
 import { externalEntry, lacksServers, serverlessEntry, workEntry } from './others';
-import { PeerLogs } from './peer-logs';
 import { StatusEntry, isPassingState, StatusProblem, Status } from './report';
-import { DeepResult, systemEntry } from './system';
+import { ServerLogs } from './server-logs';
+import { Evidence, systemEntry } from './system';
 import { ClusterView, ObjectGroup } from './view';
 import { objectNameOf } from '../../core/manifests/kube-object';
 import { groupByKeys } from '../../core/manifests/lookups';
@@ -23,27 +23,32 @@ export interface StatusRequest {
   readonly namespace?: string;
   /** The entries to report. Without names, all are reported. */
   readonly names: readonly string[];
-  readonly deep: boolean;
   /** With a node, only the data systems that may have a member there are reported. */
   readonly draining?: string;
 }
 
-/** Judges the objects. It calls kubectl only for `--deep`, and for the logs of pods that fail. */
-export async function assessStatus(kubectl: Kubectl, view: ClusterView, request: StatusRequest): Promise<Status> {
+/** Judges the objects, with the answers of the servers and the logs of the pods. */
+export async function assessStatus(
+  kubectl: Kubectl,
+  checks: HealthChecks,
+  view: ClusterView,
+  request: StatusRequest,
+): Promise<Status> {
   const prepared = prepareSurvey(view.inventory);
   const all = groupObjects(prepared.systems, view);
   const installed = all.filter(({ isUninstalled }) => !isUninstalled);
   const uninstalled = all.filter((group) => group.isUninstalled && isRequested(group, request));
   const groups = installed.filter((group) => isRequested(group, request));
-  const peerLogs = new PeerLogs(kubectl, view);
+  const logs = new ServerLogs(kubectl, view);
   const judged = groups.map((group) => judgeGroup(group, prepared, view));
   const entries = await Promise.all(
     judged.map(async (entry, i) => {
       if (!isAffectedByDrain(entry, request)) return [];
       const { system } = groups[i];
-      const deepResult = request.deep && system ? await runHealthChecks(kubectl, system, view) : undefined;
-      const asked = deepResult ? judgeGroup(groups[i], prepared, view, deepResult) : entry;
-      return [system ? await peerLogs.explain(asked, system, deepResult?.impaired) : asked];
+      if (!system || !entry.members?.some(({ isReady }) => isReady)) return [entry];
+      const answer = await checks.run(system, view);
+      const evidence = 'value' in answer ? answer.value : await logs.search(system, answer.failure);
+      return [await logs.explain(judgeGroup(groups[i], prepared, view, evidence), system, evidence.impaired)];
     }),
   );
   const sorted = entries
@@ -74,13 +79,8 @@ function isAffectedByDrain({ members }: StatusEntry, { draining }: StatusRequest
   return draining === undefined || members === undefined || members.some(({ node }) => node === draining);
 }
 
-function judgeGroup(
-  group: ObjectGroup,
-  prepared: PreparedSurvey,
-  view: ClusterView,
-  deepResult?: DeepResult,
-): StatusEntry {
-  if (group.system) return systemEntry(group, group.system, prepared.surroundingsOf(group.system), view, deepResult);
+function judgeGroup(group: ObjectGroup, prepared: PreparedSurvey, view: ClusterView, evidence?: Evidence): StatusEntry {
+  if (group.system) return systemEntry(group, group.system, prepared.surroundingsOf(group.system), view, evidence);
   if (lacksServers(group)) return serverlessEntry(group, view);
   return group.externalMarker ? externalEntry(group, group.externalMarker, view) : workEntry(group, view);
 }

@@ -2,6 +2,7 @@ import { Arguments, parseArguments } from './arguments';
 import { assessStatus } from './assess';
 import { readClusterView, discoverCustomResources } from './collect';
 import { statusConclusion } from './conclusion';
+import { HealthChecks } from './deep';
 import { formatJson } from './json';
 import { Status } from './report';
 import { progressLines, formatText } from './text';
@@ -29,12 +30,11 @@ export async function run(args: string[], host: Host = processHost()): Promise<C
   const kubectl = await Kubectl.open(host.kubectl, options);
   const discovery = await discoverCustomResources(kubectl);
   const namespace = options.allNamespaces ? undefined : (options.namespace ?? kubectl.defaultNamespace);
+  const checks = new HealthChecks(kubectl, options.deep);
   let previousLines: string[] = [];
   for (;;) {
-    const status = await assessStatus(kubectl, await readClusterView(kubectl, discovery, namespace, host.now), {
-      ...options,
-      namespace,
-    });
+    const view = await readClusterView(kubectl, discovery, namespace, host.now);
+    const status = await assessStatus(kubectl, checks, view, { ...options, namespace });
     refuseUnknownNode(status, options);
     const conclusion = statusConclusion(status, options);
     const waited = (host.now() - startedAt) / 1000;
@@ -56,7 +56,7 @@ export async function run(args: string[], host: Host = processHost()): Promise<C
 
 /** A cause is not new if only its age or a count has changed. */
 function withoutFigures(line: string): string {
-  return line.replace(/ \d+ (s|min|h|full|sessions)\b/g, '');
+  return line.replace(/ \d+ (%|(s|min|h|full|sessions)\b)/g, '');
 }
 
 /**

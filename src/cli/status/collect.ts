@@ -3,6 +3,7 @@
  */
 
 import { UnreadResource } from './report';
+import { isUnreadyResource } from './resources';
 import { NORMAL_SCALE_UP_REASONS } from './scale-up';
 import { ClusterView } from './view';
 import { OPERATORS } from '../../catalogue/systems';
@@ -109,6 +110,8 @@ export async function readClusterView(
   if (readObjects().some(isLibraryObject)) results.push(...(await list(SUPPORTING_RESOURCES)));
   const objects = readObjects();
   const scaleUpEvents = objects.some(isUnscheduledPod) ? await listScaleUpEvents(kubectl, namespace) : [];
+  const mayLackOperator = objects.some((object) => isLibraryObject(object) && isUnreadyResource(object));
+  const allDeployments = mayLackOperator ? valueOrUndefined(await listObjects(kubectl, lists.DEPLOYMENTS)) : [];
   const unread = results.flatMap(({ resource, answer }): UnreadResource[] => {
     if ('value' in answer) return [];
     const isNeeded =
@@ -122,6 +125,7 @@ export async function readClusterView(
     secrets: objects.filter(({ kind }) => kind === 'Secret'),
     kinds: new Set(listed.map(groupKindOf)),
     unread: [...discovery.unread, ...unread],
+    allDeployments: allDeployments ?? [],
     hasReadOperators: discovery.resources.every(
       (resource) => listed.includes(resource) || groupOfVersion(resource.apiVersion) === 'cert-manager.io',
     ),

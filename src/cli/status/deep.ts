@@ -1,15 +1,16 @@
 /* Runs health checks in the servers of a system, with `kubectl exec`. */
 
-import { killedProcessProblems } from './memory';
+import { crashedProcessProblems } from './crashes';
 import { StatusProblem } from './report';
-import { DeepResult, findMembers } from './system';
+import { Evidence, findMembers } from './system';
 import { ClusterView, findLiveDefinition } from './view';
+import { volumeProblems } from './volumes';
 import { namespaceOf } from '../../core/manifests/kube-object';
 import {
   Fault,
   HealthCheck,
   CheckOutput,
-  healthCheckScript,
+  findVolumeFault,
   RunningPod,
   serverContainerName,
 } from '../../support/model/live';
@@ -17,39 +18,50 @@ import { System } from '../../support/model/system';
 import { FORBIDDEN, Kubectl, KubectlResult } from '../cluster/kubectl';
 import { valueOrUndefined } from '../cluster/lists';
 
-/** Runs the health checks of a system. Returns undefined if it has none, or no Ready member. */
-export async function runHealthChecks(
-  kubectl: Kubectl,
-  system: System,
-  view: ClusterView,
-): Promise<DeepResult | undefined> {
-  const deepHealth = findLiveDefinition(system)?.deepHealth;
-  const members = findMembers(system, view) ?? [];
-  const ready = members.filter(({ isReady }) => isReady);
-  if (!deepHealth || ready.length === 0) return undefined;
-  const checks = deepHealth.checks(ready, system);
-  const results = await Promise.all(checks.map((check) => runHealthCheck(kubectl, check)));
-  const outputs = results.flatMap((result) => valueOrUndefined(result) ?? []);
-  const isComplete = outputs.length === checks.length;
-  const faults = deepHealth.faults({ system, members, outputs, isComplete, inventory: view.inventory });
-  const failures = results.flatMap((result, i) =>
-    'failure' in result ? [failedCheckProblem(checks[i], result.failure)] : [],
-  );
-  const unasked = ready.filter((member) => !outputs.some((output) => output.member === member));
-  const counters = isComplete ? await Promise.all(unasked.map((member) => readKillCounter(kubectl, member))) : [];
-  const kills = [...outputs, ...counters.flat()].flatMap((output) => killedProcessProblems(output, view));
-  return {
-    members,
-    impaired: new Set(faults.flatMap(({ effect, member }) => (effect === 'impaired' && member ? [member] : []))),
-    problems: [...faults.map(faultProblem), ...kills, ...failures],
-  };
+/** The refusals of `kubectl exec` by RBAC, by a policy of admission, and by a proxy without streams. */
+const REFUSAL = new RegExp(`^${FORBIDDEN}$|denied (the )?request|Upgrade request required`);
+
+/** Asks the servers. It remembers those that the user may not ask, so that `--wait` does not fill the audit log. */
+export class HealthChecks {
+  private readonly refused = new Set<string>();
+
+  /** `isRequired`: whether a refusal makes the state unknown. */
+  public constructor(
+    private readonly kubectl: Kubectl,
+    private readonly isRequired: boolean,
+  ) {}
+
+  /** Runs the health checks in the Ready members of a system, or returns the reason for not asking them. */
+  public async run(system: System, view: ClusterView): Promise<KubectlResult<Evidence>> {
+    const live = findLiveDefinition(system);
+    if (!live?.deepHealth) return { failure: 'no health checks' };
+    const key = `${namespaceOf(system.objects[0])} ${system.family} ${system.name}`;
+    const members = findMembers(system, view) ?? [];
+    const ready = members.filter(({ isReady }) => isReady);
+    const checks = this.refused.has(key) ? [] : live.deepHealth.checks(ready, system);
+    const results = await Promise.all(checks.map((check) => runHealthCheck(this.kubectl, check)));
+    if (!this.isRequired && results.every((result) => 'failure' in result && REFUSAL.test(result.failure))) {
+      this.refused.add(key);
+      return { failure: 'exec is forbidden' };
+    }
+    const outputs = results.flatMap((result) => valueOrUndefined(result) ?? []);
+    const isComplete = outputs.length === checks.length;
+    const faults = live.deepHealth.faults({ system, members, outputs, isComplete, inventory: view.inventory });
+    const withVolumeFault = new Set(outputs.filter(findVolumeFault).map(({ member }) => member.name));
+    const problems = [
+      ...faults.map((fault) => ({ ...faultProblem(fault), isRootCause: withVolumeFault.has(fault.member ?? '') })),
+      ...outputs.flatMap((output) => volumeProblems(output, live, view)),
+      ...outputs.flatMap((output) => crashedProcessProblems(output, view)),
+      ...results.flatMap((result, i) => ('failure' in result ? [failedCheckProblem(checks[i], result.failure)] : [])),
+    ];
+    const impaired = new Set(faults.flatMap(({ effect, member }) => (effect === 'impaired' && member ? [member] : [])));
+    return { value: { impaired, problems } };
+  }
 }
 
-/** Counts the kills for memory in a member that has no health check of its own. A failure proves no fault. */
-async function readKillCounter(kubectl: Kubectl, member: RunningPod): Promise<CheckOutput[]> {
-  const check = { candidates: [member], script: healthCheckScript(), timeoutSeconds: 20 };
-  const result = await runHealthCheck(kubectl, check);
-  return 'value' in result ? [result.value] : [];
+/** Returns the arguments of kubectl that select the container of a member's server. */
+export function serverArguments({ name, object, pool }: RunningPod): string[] {
+  return [`--namespace=${namespaceOf(pool.source)}`, name, `--container=${serverContainerName(object)}`];
 }
 
 async function runHealthCheck(
@@ -58,13 +70,8 @@ async function runHealthCheck(
 ): Promise<KubectlResult<CheckOutput>> {
   let failure = 'no member is Ready';
   for (const member of candidates) {
-    const targetArgs = [
-      `--namespace=${namespaceOf(member.pool.source)}`,
-      member.name,
-      `--container=${serverContainerName(member.object)}`,
-    ];
     const output = await kubectl.run({
-      args: ['exec', ...targetArgs, '--', 'bash', '-c', script, 'status', ...args],
+      args: ['exec', ...serverArguments(member), '--', 'bash', '-c', script, 'status', ...args],
       timeoutSeconds,
     });
     if ('value' in output) return { value: { member, facts: parseFacts(output.value) } };
@@ -89,11 +96,12 @@ export function faultProblem({ effect, member, text, next, runbook }: Fault): St
     subjects: member ? [member] : [],
     text,
     next: `${next === undefined ? '' : `${next}; `}see ${runbook}`,
+    isSymptom: member === undefined,
   };
 }
 
 function failedCheckProblem({ candidates }: HealthCheck, failure: string): StatusProblem {
-  const next = failure === FORBIDDEN ? 'see docs/commands/status.md#permissions, or omit --deep' : undefined;
+  const next = REFUSAL.test(failure) ? 'see docs/commands/status.md#permissions, or omit --deep' : undefined;
   return {
     state: 'unknown',
     subjects: candidates.map(({ name }) => name),

@@ -1,5 +1,5 @@
 import { Conclusion } from './conclusion';
-import { StatusEntry, Status, StatusProblem } from './report';
+import { StatusEntry, isPassingState, Status, StatusProblem, withCausesFirst } from './report';
 import { printableJson } from '../command/printable';
 
 /** The version of the format. It changes only if programs that read the former one would misread the new one. */
@@ -36,6 +36,7 @@ function entryJson({
   survives,
   drains,
   wasAsked,
+  unasked,
 }: StatusEntry) {
   return {
     type,
@@ -45,10 +46,12 @@ function entryJson({
     state,
     summary: summary.join('; '),
     problems: problems.map(problemJson),
+    cause: isPassingState(state) ? undefined : withCausesFirst(problems).map(problemJson)[0],
     members,
     survives,
     drains,
     wasAsked,
+    unasked,
   };
 }
 

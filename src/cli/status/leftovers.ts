@@ -51,7 +51,24 @@ function isSignOfInstall(object: KubeObject): boolean {
 
 /** Whether the objects of a construct show that it is meant to run. */
 export function isInstalled(objects: readonly KubeObject[]): boolean {
-  return objects.some((object) => isMainWorkload(object) || isSignOfInstall(object));
+  return objects.some(isMainWorkload) || (objects.some(isSignOfInstall) && !isPruned(objects));
+}
+
+/**
+ * Whether `kubectl apply --prune` has removed a construct from built-in objects. By default it deletes the workloads,
+ * Services and ConfigMaps, but no NetworkPolicy, ServiceAccount, PDB or Certificate.
+ */
+function isPruned(objects: readonly KubeObject[]): boolean {
+  // a stream on an operator has such NetworkPolicies too, and one more for the operator
+  if (objects.some((one) => one.kind === 'NetworkPolicy' && objectNameOf(one).name.endsWith('-operator'))) return false;
+  const kinds = objects
+    .filter((object) => {
+      const component = componentOf(object) ?? '';
+      const isBuiltIn = findConstructOf(object)?.components?.[component] !== undefined;
+      return isBuiltIn && objectNameOf(object).name === `${labelOf(object, INSTANCE_LABEL)}-${component}`;
+    })
+    .map(({ kind }) => kind);
+  return kinds.includes('NetworkPolicy') && !kinds.includes('Service') && !kinds.includes('ConfigMap');
 }
 
 /** Whether a PVC was created for a member of this library. It has the labels of the selector, but no managed-by. */
@@ -70,7 +87,10 @@ const LISTED_KINDS = ['PersistentVolumeClaim', 'Job', 'CronJob'];
 function isWorthListing({ objects }: ObjectGroup): boolean {
   return objects.some(
     (object) =>
-      LISTED_KINDS.includes(object.kind) || !isSupporting(object) || findConstructOf(object)?.type === 'batch',
+      LISTED_KINDS.includes(object.kind) ||
+      !isSupporting(object) ||
+      isSignOfInstall(object) ||
+      findConstructOf(object)?.type === 'batch',
   );
 }
 
@@ -105,7 +125,22 @@ export function listLeftovers(
         .filter(({ kind }) => kind !== 'Pod')
         .sort((a, b) => listingOrder(a) - listingOrder(b))
         .map((object) => ({ kind: object.kind, name: objectNameOf(object).name })),
+      cleanUp: findCleanUpCommand(objects, view),
     }));
+}
+
+/** The kinds that neither hold data, nor record that there was some, as ConfigMaps and Services may. */
+const DISPOSABLE_KINDS =
+  /^(Certificate|CronJob|Issuer|Job|NetworkPolicy|PodDisruptionBudget|Role|RoleBinding|ServiceAccount)$/;
+
+function findCleanUpCommand(objects: readonly KubeObject[], view: ClusterView): string | undefined {
+  const names = objects
+    .filter((object) => DISPOSABLE_KINDS.test(object.kind) && !view.ownerOf(object))
+    .map((object) => {
+      const group = object.apiVersion.startsWith('cert-manager.io/') ? '.cert-manager.io' : '';
+      return `${object.kind.toLowerCase()}${group}/${objectNameOf(object).name}`;
+    });
+  return names.length > 0 ? view.formatKubectl('delete', objects[0], ...names) : undefined;
 }
 
 function listingOrder({ kind }: KubeObject): number {

@@ -23,6 +23,8 @@ const SCRIPT_MESSAGE =
 const WAITING_MESSAGE = /^waiting[: ]/;
 const ERROR_MESSAGE = /\b(ERROR|FATAL|PANIC|CRITICAL)\b|\b[Ee]rror: |Failed to |Exception: /;
 
+export const SYSTEM_ERRORS = SUPPORTED_SYSTEMS.flatMap(({ logErrors = [] }) => logErrors);
+
 const KNOWN_ERRORS: readonly LogError[] = [
   {
     pattern: /SignatureDoesNotMatch|InvalidAccessKeyId/,
@@ -43,12 +45,17 @@ const KNOWN_ERRORS: readonly LogError[] = [
       'correct the bucket of the store; create it only if it never had data, because an empty one restores nothing',
   },
   { pattern: /OutOfMemoryError/, text: 'Java runs out of memory', nextStep: 'raise resources.memory' },
-  ...SUPPORTED_SYSTEMS.flatMap(({ logErrors = [] }) => logErrors),
+  ...SYSTEM_ERRORS,
 ];
 
 function fullVolumeError({ volumeRunbook }: StatusEntry): LogError {
   const nextStep = volumeRunbook ? `see ${volumeRunbook}` : 'enlarge its PVC';
-  return { pattern: /No space left on device|less than \d+ MiB free/, text: 'its volume is full', nextStep };
+  return {
+    pattern: /No space left on device|less than \d+ MiB free/,
+    text: 'its volume is full',
+    nextStep,
+    isRootCause: true,
+  };
 }
 
 function finishedSearchErrors({ repeatSearch }: StatusEntry): LogError[] {
@@ -93,6 +100,7 @@ function withLogDiagnosis(entry: StatusEntry, problem: StatusProblem, log: strin
     text: `${problem.text}: ${known.text}`,
     next: known.nextStep,
     isSymptom: false,
+    isRootCause: known.isRootCause,
   };
 }
 

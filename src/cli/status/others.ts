@@ -3,7 +3,7 @@
  */
 
 import { componentOf, isSetupJob } from './constructs';
-import { killedContainerProblems } from './memory';
+import { killedContainerProblems } from './crashes';
 import { missingObjectProblems } from './missing';
 import { diagnosePod, objectProblem } from './pods';
 import { StatusEntry, Findings, StatusProblem, mergeFindings, worstState } from './report';

@@ -44,12 +44,24 @@ export interface StatusProblem {
   readonly lastWords?: readonly string[];
   /** Whether it lasts until a person acts, so that `--wait` can end. */
   readonly isFinal?: boolean;
+  /** Whether it explains the other problems of its system, so that it is listed first. */
+  readonly isRootCause?: boolean;
   /** Whether it only says that something waits, so that another problem may be its cause. */
   readonly isSymptom?: boolean;
   /** Whether its subject is an object that does not exist. It gets its own line, because its name is the news. */
   readonly isAbsence?: boolean;
   /** Whether a member that stops now would not start again. */
   readonly preventsRestart?: boolean;
+}
+
+/** Returns the problems in the order for a reader: root causes, other causes, symptoms, remarks. */
+export function withCausesFirst(problems: readonly StatusProblem[]): StatusProblem[] {
+  const rank = ({ state, isRootCause, isSymptom }: StatusProblem) => {
+    if (isPassingState(state)) return 3;
+    if (isRootCause) return 0;
+    return isSymptom ? 2 : 1;
+  };
+  return [...problems].sort((a, b) => rank(a) - rank(b));
 }
 
 /** The problems of one aspect of a system, and its part of the summary. */
@@ -102,8 +114,10 @@ export interface StatusEntry extends Findings {
   readonly members?: readonly MemberStatus[];
   readonly survives?: { readonly node: Outlook; readonly zone: Outlook };
   readonly drains?: readonly DrainVerdict[];
-  /** Whether `--deep` has run health checks in its servers. */
+  /** Whether health checks were run in its servers. */
   readonly wasAsked?: boolean;
+  /** Set if it has Ready members that were not asked. */
+  readonly unasked?: { readonly reason: string; readonly hasReadLogs: boolean };
   /** Whether it is a run that will end. */
   readonly isRunning?: boolean;
   /** The arguments of kubectl that open a client, and that start a backup. */
@@ -121,6 +135,8 @@ export interface Leftovers {
   readonly title: string;
   /** The PVCs and Jobs come first. */
   readonly objects: readonly { readonly kind: string; readonly name: string }[];
+  /** The command that deletes those that hold no data, if there are any. */
+  readonly cleanUp?: string;
 }
 
 /** A kind of objects that could not be listed. */

@@ -2,11 +2,13 @@
  * The state of certificates and of the custom resources of operators.
  */
 
+import { SYSTEM_ERRORS } from './logs';
 import { Findings, NO_FINDINGS, StatusProblem } from './report';
 import { createdAt, HOUR, MINUTE, ClusterView } from './view';
 import { groupKindOf, KubeObject, objectNameOf } from '../../core/manifests/kube-object';
 import { at, asMap, asMaps } from '../../core/manifests/value';
 import { findCondition, isStatusOutdated, isConditionTrue, resourceHealth } from '../../support/model/read/health';
+import { findRefusedOperator } from '../cluster/operators';
 
 export const CERTIFICATE = 'cert-manager.io/Certificate';
 
@@ -76,11 +78,29 @@ export function runsToCompletion({ kind }: KubeObject): boolean {
   return RUN_TO_COMPLETION_KINDS.test(kind);
 }
 
-/** Returns the problem of a custom resource with a known health check. */
+/** Whether a custom resource is not ready. Backups and certificates have their own findings. */
+export function isUnreadyResource(resource: KubeObject): boolean {
+  return (resourceHealth(resource) ?? 'ready') !== 'ready' && !['Backup', 'Certificate'].includes(resource.kind);
+}
+
+/** Returns the problems of a custom resource with a known health check. */
 export function resourceProblems(resource: KubeObject, view: ClusterView): StatusProblem[] {
+  if (!isUnreadyResource(resource)) return [];
+  const refused = findRefusedOperator(resource, view.inventory, view.allDeployments);
+  if (!refused) return healthProblems(resource, view);
+  const subjects = [`the NetworkPolicy ${objectNameOf(refused.policy).name}`];
+  const refusal: StatusProblem = {
+    state: 'at-risk',
+    subjects,
+    text: refused.text,
+    next: refused.fix,
+    isRootCause: true,
+  };
+  return [refusal, ...healthProblems(resource, view)];
+}
+
+function healthProblems(resource: KubeObject, view: ClusterView): StatusProblem[] {
   const health = resourceHealth(resource);
-  // backups and certificates have their own findings
-  if (health === undefined || health === 'ready' || ['Backup', 'Certificate'].includes(resource.kind)) return [];
   const baseProblem = { state: 'at-risk', subjects: [`the ${resource.kind} ${objectNameOf(resource).name}`] } as const;
   if (resource.status === undefined) {
     const isNew = view.secondsSince(createdAt(resource)) < FIRST_STATUS_SECONDS;
@@ -98,7 +118,8 @@ export function resourceProblems(resource: KubeObject, view: ClusterView): Statu
   if (health === 'pending' && runsToCompletion(resource)) return [];
   const reason = findFailureReason(resource);
   const text = `${health === 'failed' ? 'has failed' : 'is not ready'}${reason ? `: ${reason}` : ''}`;
-  return [{ ...baseProblem, text, isFinal: health === 'failed' && runsToCompletion(resource) }];
+  const { nextStep: next, isRootCause } = SYSTEM_ERRORS.find(({ pattern }) => pattern.test(reason ?? '')) ?? {};
+  return [{ ...baseProblem, text, next, isRootCause, isFinal: health === 'failed' && runsToCompletion(resource) }];
 }
 
 function findFailureReason({ status }: KubeObject): string | undefined {

@@ -3,9 +3,8 @@
  */
 
 import { ClusterView, newestFirst } from './view';
-import { KubeObject, namespaceOf, objectNameOf } from '../../core/manifests/kube-object';
+import { KubeObject, objectNameOf } from '../../core/manifests/kube-object';
 import { isConditionTrue } from '../../support/model/read/health';
-import { formatShellCommand } from '../cluster/kubectl';
 import { findSecretCreators } from '../model/read/created-secrets';
 
 /** Returns the completed Jobs that create a Secret, the newest first, unless anything else may still create it. */
@@ -16,8 +15,7 @@ export function findFinishedCreators(name: string, referrer: KubeObject, { inven
 }
 
 /** Returns the step that runs a task again. It deletes all its Jobs, because an older one may be the declared one. */
-export function rerunJobsStep(jobs: readonly KubeObject[], { contextArgs }: ClusterView): string {
+export function rerunJobsStep(jobs: readonly KubeObject[], view: ClusterView): string {
   const names = jobs.map((job) => objectNameOf(job).name);
-  const command = ['kubectl', 'delete', ...contextArgs, '-n', namespaceOf(jobs[0]), 'job', ...names];
-  return `run ${formatShellCommand(command)}, and apply again`;
+  return `run ${view.formatKubectl('delete', jobs[0], 'job', ...names)}, and apply again`;
 }

@@ -2,9 +2,10 @@
  * The state of one data system.
  */
 
-import { killedContainerProblems } from './memory';
+import { crashedContainerProblems, killedContainerProblems } from './crashes';
 import { missingObjectProblems } from './missing';
 import { Forecast, Loss } from './outlook';
+import { pendingRestartFindings } from './pending-restart';
 import { diagnosePod, claimsOfPod, objectProblem } from './pods';
 import {
   DrainVerdict,
@@ -21,11 +22,9 @@ import { findRepeatSearchStep, scheduledBackups, scheduleFindings, setupFindings
 import { ClusterView, findLiveDefinition, ObjectGroup } from './view';
 import { isRollingOut, desiredReplicas, workloadProblems } from './workloads';
 import { formatCount } from '../../core/guarantees/words';
-import { annotationOf, groupKindOf, KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
-import { at } from '../../core/manifests/value';
+import { annotationOf, KubeObject, objectNameOf } from '../../core/manifests/kube-object';
 import { Failure } from '../../core/plan';
 import { RISKS_ANNOTATION } from '../../render/builtin/annotations/accepted-risks';
-import { HOLD_ANNOTATION } from '../../render/builtin/annotations/change-hints';
 import { isLibraryObject } from '../../render/builtin/library-objects';
 import { LiveDefinition, RunningPod } from '../../support/model/live';
 import { isBeingDeleted } from '../../support/model/read/health';
@@ -33,11 +32,11 @@ import { System } from '../../support/model/system';
 import { PODS } from '../cluster/lists';
 import { findReasonNotToJudge, Surroundings } from '../model/judge/setup';
 import { readDeclaredGuarantees } from '../model/read/declared-guarantees';
-import { hasKnownZones, podsOfWorkload, runningPods } from '../model/read/running';
+import { hasKnownZones, runningPods } from '../model/read/running';
 
-/** The result of a system's health checks. */
-export interface DeepResult {
-  readonly members: readonly RunningPod[];
+/** What the health checks of a system, or else the logs of its Ready members, have shown. */
+export interface Evidence {
+  readonly unasked?: StatusEntry['unasked'];
   /** The names of the Ready members that count as down. */
   readonly impaired: ReadonlySet<string>;
   readonly problems: readonly StatusProblem[];
@@ -64,15 +63,15 @@ export function systemEntry(
   system: System,
   surroundings: Surroundings,
   view: ClusterView,
-  deepResult?: DeepResult,
+  evidence?: Evidence,
 ): StatusEntry {
   const { name, namespace, objects } = group;
   const live = findLiveDefinition(system);
-  const members = deepResult?.members ?? findMembers(system, view);
+  const members = findMembers(system, view);
   const backups = scheduledBackups(objects, view) ?? live?.backups?.read(system.objects[0], view.inventory);
   const { recoveryPointSeconds } = readDeclaredGuarantees(system.objects);
   const availability = members
-    ? judgeAvailability(group, system, members, surroundings, view, deepResult)
+    ? judgeAvailability(group, system, members, surroundings, view, evidence)
     : unknownAvailability(group, system, view);
   const { summary, problems } = mergeFindings(
     availability,
@@ -98,7 +97,8 @@ export function systemEntry(
       zone: pod.zone,
       isReady: pod.isReady,
     })),
-    wasAsked: deepResult !== undefined,
+    wasAsked: evidence !== undefined && !evidence.unasked,
+    unasked: evidence?.unasked,
     commands: {
       client: ready.length > 0 ? live?.clientArguments(ready, system) : undefined,
       backup: backups?.startArguments,
@@ -132,17 +132,18 @@ function judgeAvailability(
   members: readonly RunningPod[],
   surroundings: Surroundings,
   view: ClusterView,
-  deepResult?: DeepResult,
+  evidence?: Evidence,
 ): Availability {
-  const forecast = new Forecast(system, surroundings, members, deepResult?.impaired ?? new Set());
-  const deepProblems = deepResult?.problems ?? [];
+  const forecast = new Forecast(system, surroundings, members, evidence?.impaired ?? new Set());
+  const serverProblems = evidence?.problems ?? [];
   const missing = missingObjectProblems(group, view);
   const causes = [
     ...missing,
-    ...deepProblems,
+    ...serverProblems,
     ...memberProblems(group, members, view),
     ...deletedClaimProblems(members, view),
     ...members.flatMap(({ object }) => (object ? killedContainerProblems(object, view) : [])),
+    ...members.flatMap(({ object, isReady }) => (object && isReady ? crashedContainerProblems(object, view) : [])),
   ];
   const isBlocked = causes.some(({ state }) => state === 'down');
   const survives = isBlocked ? undefined : { node: forecast.afterLoss('node'), zone: forecast.afterLoss('zone') };
@@ -152,7 +153,7 @@ function judgeAvailability(
     summary: [describeReadyMembers(members), ...(serves ? [describeSurvival(survives)] : [])],
     problems: [...(verdict ? [{ ...verdict, isSymptom: true }] : []), ...causes],
     survives,
-    drains: drainVerdicts(group, system, members, forecast, view, deepProblems, missing),
+    drains: drainVerdicts(group, system, members, forecast, view, serverProblems, missing),
   };
 }
 
@@ -248,7 +249,7 @@ function drainVerdicts(
   members: readonly RunningPod[],
   forecast: Forecast,
   view: ClusterView,
-  deepProblems: readonly StatusProblem[],
+  serverProblems: readonly StatusProblem[],
   missing: readonly StatusProblem[],
 ): DrainVerdict[] {
   const findObstacle = (node: string): string | undefined => {
@@ -259,8 +260,8 @@ function drainVerdicts(
     if (!membersOnNode.some(({ isReady }) => isReady)) return undefined;
     const obstacle = missing.find(({ preventsRestart }) => preventsRestart);
     if (obstacle) return `${obstacle.subjects[0]} does not exist, so a member may not start again`;
-    if (deepProblems.some(({ state }) => state === 'down')) return 'its servers report that writes fail';
-    if (deepProblems.some(({ state }) => state === 'unknown')) return 'its servers could not be asked';
+    if (serverProblems.some(({ state }) => state === 'down')) return 'its servers report that writes fail';
+    if (serverProblems.some(({ state }) => state === 'unknown')) return 'its servers could not be asked';
     const isUpdated =
       members.length > 1 && workloadsOf(group).some((one) => one.kind === 'StatefulSet' && isRollingOut(one));
     return isUpdated ? 'a rolling update restarts its members, whatever the PDB allows' : undefined;
@@ -269,28 +270,4 @@ function drainVerdicts(
     const reason = drain.isSafe ? findObstacle(drain.node) : undefined;
     return reason === undefined ? drain : { ...drain, isSafe: false, reason };
   });
-}
-
-/** Returns a remark for each workload with a pending restart. The system stays healthy, because that is intended. */
-function pendingRestartFindings(objects: readonly KubeObject[], view: ClusterView, live?: LiveDefinition): Findings {
-  const problems = objects.flatMap((object): StatusProblem[] => {
-    const subjects = live?.findPendingRestarts?.(object) ?? outdatedPodNames(object, view);
-    if (subjects.length === 0) return [];
-    const next =
-      annotationOf(object, HOLD_ANNOTATION) === undefined
-        ? undefined
-        : 'write holdRestarts: false when the cluster may restart';
-    return [{ state: 'healthy', subjects, text: 'waits for a restart', next }];
-  });
-  return problems.length === 0 ? NO_FINDINGS : { summary: ['restart pending'], problems };
-}
-
-/** Returns the pods of a StatefulSet with `OnDelete` that lack its newest template. */
-function outdatedPodNames(object: KubeObject, { inventory }: ClusterView): string[] {
-  const newest = at(object, 'status', 'updateRevision');
-  const isOnDelete = at(object, 'spec', 'updateStrategy', 'type') === 'OnDelete';
-  if (groupKindOf(object) !== 'apps/StatefulSet' || !isOnDelete || newest === undefined) return [];
-  return podsOfWorkload(object, inventory)
-    .filter((pod) => labelOf(pod, 'controller-revision-hash') !== newest)
-    .map((pod) => objectNameOf(pod).name);
 }

@@ -1,6 +1,14 @@
 import { Arguments } from './arguments';
 import { Conclusion, drainVerdict, entryDisplayName, STATE_LABELS } from './conclusion';
-import { StatusEntry, isPassingState, Leftovers, StatusProblem, Status, UnreadResource } from './report';
+import {
+  StatusEntry,
+  isPassingState,
+  Leftovers,
+  StatusProblem,
+  Status,
+  UnreadResource,
+  withCausesFirst,
+} from './report';
 import { groupByKeys } from '../../core/manifests/lookups';
 import { formatShortList } from '../../support/model/words';
 import { formatShellCommand } from '../cluster/kubectl';
@@ -26,7 +34,7 @@ export function formatText(
       [`context ${status.context}, ${scope}`],
       entryLines(status, args),
       args.names.length === 1 && status.entries.length === 1 ? commandLines(only, kubectlOptions) : [],
-      [...remarkLines(status, args), conclusion.text],
+      [...remarkLines(status, args), conclusionLine(status, conclusion)],
     ].filter((lines) => lines.length > 0),
   );
 }
@@ -36,7 +44,7 @@ export function progressLines(status: Status, conclusion: Conclusion): string[] 
   const lines = status.entries
     .filter(({ state }) => !isPassingState(state))
     .flatMap((entry) => {
-      const problems = entry.problems.filter(({ state }) => !isPassingState(state));
+      const problems = withCausesFirst(entry.problems).filter(({ state }) => !isPassingState(state));
       const causes = problems.filter(({ isSymptom }) => !isSymptom).slice(0, MAX_PROGRESS_CAUSES);
       const symptom = problems.find(({ subjects }) => subjects.length > 0) ?? problems[0];
       const shown = causes.length > 0 || !symptom ? causes : [symptom];
@@ -60,10 +68,13 @@ function entryLines(status: Status, { names, draining }: Arguments): string[] {
   return [
     ...entries.flatMap((entry, i) => [
       rows[i] + entry.summary.join('; '),
-      ...problemLines(entry.problems),
+      ...problemLines(withCausesFirst(entry.problems)),
       ...drainLines(entry, draining).map((line) => INDENT + line),
     ]),
-    ...status.leftovers.map((one, i) => rows[entries.length + i] + describeLeftovers(one)),
+    ...status.leftovers.flatMap((one, i) => [
+      rows[entries.length + i] + describeLeftovers(one),
+      ...(one.cleanUp ? [`${INDENT}  -> if it is meant to be gone, run ${one.cleanUp}`] : []),
+    ]),
   ];
 }
 
@@ -117,7 +128,7 @@ function unreadLine(reason: string, resources: readonly UnreadResource[]): strin
   return `not read (${reason}): ${formatShortList(names, 6)}${zones}`;
 }
 
-function remarkLines(status: Status, { deep, draining }: Arguments): string[] {
+function remarkLines(status: Status, { draining }: Arguments): string[] {
   const lines = [...groupByKeys(status.unread, ({ reason }) => [reason])].map(([reason, resources]) =>
     unreadLine(reason, resources),
   );
@@ -125,10 +136,25 @@ function remarkLines(status: Status, { deep, draining }: Arguments): string[] {
   if (unjudged.length > 0) {
     lines.push(`not judged, but may hold data: ${formatShortList(unjudged.map(({ name }) => name))}`);
   }
-  if (status.leftovers.length > 0) lines.push('to remove leftovers, see docs/tasks/uninstall.md#delete-the-data');
-  const unchecked = status.entries.filter(({ type, wasAsked }) => type === 'system' && !wasAsked);
-  if (unchecked.length === 0) return lines;
-  const names = formatShortList(unchecked.map((entry) => entryDisplayName(entry, status)));
-  if (deep) return [...lines, `not asked, for lack of commands or of a Ready member: ${names}`];
-  return [...lines, 'the servers were not asked, and Ready can be wrong; --deep asks those of this library'];
+  if (status.leftovers.length > 0)
+    lines.push('to delete the data of leftovers, see docs/tasks/uninstall.md#delete-the-data');
+  return [...lines, ...unaskedLines(status)];
+}
+
+/** A conclusion that passes names the systems for which it has only the pods and their logs. */
+function conclusionLine(status: Status, { passed, text }: Conclusion): string {
+  const unasked = status.entries.filter((entry) => entry.unasked).map((entry) => entryDisplayName(entry, status));
+  return passed && unasked.length > 0 ? `${text}; the servers of ${formatShortList(unasked)} were not asked` : text;
+}
+
+/** Says which servers were not asked, and what the verdict therefore lacks. */
+function unaskedLines(status: Status): string[] {
+  const byReason = groupByKeys(status.entries, ({ unasked }) =>
+    unasked ? [`${unasked.reason}${unasked.hasReadLogs ? '' : ", and the logs can't be read"}`] : [],
+  );
+  const lines = [...byReason].map(
+    ([reason, entries]) =>
+      `not asked (${reason}): ${formatShortList(entries.map((entry) => entryDisplayName(entry, status)))}`,
+  );
+  return lines.length === 0 ? [] : [...lines, 'so their free space, connections and replication are not known'];
 }

@@ -1,7 +1,7 @@
 import { UnreadResource } from './report';
 import { OPERATORS, SERVERS } from '../../catalogue/systems';
 import { formatCount } from '../../core/guarantees/words';
-import { groupKindOf, KubeObject } from '../../core/manifests/kube-object';
+import { groupKindOf, KubeObject, namespaceOf } from '../../core/manifests/kube-object';
 import { groupByKeys } from '../../core/manifests/lookups';
 import { at, asMaps } from '../../core/manifests/value';
 import { isLibraryObject } from '../../render/builtin/library-objects';
@@ -9,6 +9,7 @@ import { LiveDefinition } from '../../support/model/live';
 import { readDeclaredGroups } from '../../support/model/read/declared-groups';
 import { Inventory } from '../../support/model/read/inventory';
 import { System } from '../../support/model/system';
+import { formatShellCommand } from '../cluster/kubectl';
 import { qualifiedResourceName, ApiResource } from '../cluster/lists';
 
 export const [MINUTE, HOUR, DAY] = [60, 3600, 86400];
@@ -23,6 +24,8 @@ export interface Listing {
   readonly unread: readonly UnreadResource[];
   /** Whether the resources of all operators in the cluster were listed, apart from those of cert-manager. */
   readonly hasReadOperators: boolean;
+  /** The Deployments of all namespaces, if an operator may be at fault and they can be listed. */
+  readonly allDeployments: readonly KubeObject[];
 }
 
 /** The objects of a cluster at one time. */
@@ -30,6 +33,7 @@ export class ClusterView {
   public readonly inventory: Inventory;
   public readonly unread: readonly UnreadResource[];
   public readonly hasReadOperators: boolean;
+  public readonly allDeployments: readonly KubeObject[];
   private readonly secrets: Inventory;
   private readonly listedKinds: ReadonlySet<string>;
   private readonly byUid: Map<string, KubeObject>;
@@ -38,12 +42,13 @@ export class ClusterView {
 
   /** `now`: milliseconds since 1970. `contextArgs`: the options of kubectl that select the cluster. */
   public constructor(
-    { objects, secrets, kinds, unread, hasReadOperators }: Listing,
+    { objects, secrets, kinds, unread, hasReadOperators, allDeployments }: Listing,
     public readonly now: number,
-    public readonly contextArgs: readonly string[],
+    private readonly contextArgs: readonly string[],
   ) {
     this.unread = unread;
     this.hasReadOperators = hasReadOperators;
+    this.allDeployments = allDeployments;
     this.secrets = new Inventory(secrets);
     this.listedKinds = kinds;
     const others = objects.filter(({ kind }) => kind !== 'Event');
@@ -96,6 +101,11 @@ export class ClusterView {
 
   public secondsSince(time: unknown): number {
     return (this.now - Date.parse(String(time))) / 1000;
+  }
+
+  /** Returns a command of kubectl for this cluster and the namespace of an object. */
+  public formatKubectl(verb: string, object: KubeObject, ...args: string[]): string {
+    return formatShellCommand(['kubectl', verb, ...this.contextArgs, '-n', namespaceOf(object), ...args]);
   }
 
   /** `4 h ago`. */

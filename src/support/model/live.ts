@@ -7,6 +7,7 @@ import { join } from 'path';
 import type { Inventory } from './read/inventory';
 import type { MemberPod, System } from './system';
 import { KubeObject } from '../../core/manifests/kube-object';
+import { asMaps, at } from '../../core/manifests/value';
 import { scriptReader } from '../../core/script/script-folder';
 
 /** A member in a cluster. */
@@ -59,7 +60,7 @@ export interface CheckResults {
   readonly inventory: Inventory;
 }
 
-/** The health checks of `status --deep` for a system, and the evaluation of their results. */
+/** The health checks of `status` for a system, and the evaluation of their results. */
 export interface DeepHealth {
   checks(ready: readonly RunningPod[], system: System): HealthCheck[];
   faults(results: CheckResults): Fault[];
@@ -68,6 +69,14 @@ export interface DeepHealth {
 /** A fault of a member that the log of another member shows, with the line that shows it. */
 export interface LoggedFault extends Fault {
   readonly line?: string;
+}
+
+/** A trouble that a Ready server logs. */
+export interface LogSign {
+  readonly pattern: RegExp;
+  /** A clause that follows "has logged that". */
+  readonly text: string;
+  readonly runbook: string;
 }
 
 /** An object that the resource of an operator needs. */
@@ -100,6 +109,10 @@ export interface Backups {
 /** The health checks, backups, runbooks and client command that `status` uses for a running system. */
 export interface LiveDefinition {
   readonly deepHealth?: DeepHealth;
+  /** The troubles to look for if the servers can't be asked, besides a full volume. */
+  readonly logSigns?: readonly LogSign[];
+  /** The threshold of its alert for a filling volume. @default MIN_FREE_VOLUME_RATIO */
+  readonly minFreeVolumeRatio?: number;
   /** The custom resources with the backups of an operator, and a function that reads them. */
   readonly backups?: {
     readonly kinds: readonly string[];
@@ -128,14 +141,16 @@ export function findFact({ facts }: CheckOutput, key: string): string | undefine
   return facts.get(key)?.[0];
 }
 
-/** The space that PostgreSQL needs for the next segment of its write-ahead log (WAL). */
-const MIN_FREE_KIB = 16 * 1024;
+/** A file system refuses writes before its last block is used. With more space, a server may still write. */
+const MIN_FREE_KIB = 1024;
 
 /** Returns the fault that volume.sh has found. */
 export function findVolumeFault(output: CheckOutput): string | undefined {
   const stalled = findFact(output, 'stalled-seconds');
   if (stalled !== undefined) return `has waited for its volume for more than ${stalled} s`;
-  return Number(findFact(output, 'free-kib') || NaN) < MIN_FREE_KIB ? 'has a full volume' : undefined;
+  return output.facts.get('free-kib')?.some((free) => Number(free || NaN) < MIN_FREE_KIB)
+    ? 'has a full volume'
+    : undefined;
 }
 
 /** Returns the arguments of kubectl for an interactive command in the server's container, which is the first one. */
@@ -145,4 +160,10 @@ export function execArguments({ name, object }: RunningPod, ...command: string[]
 
 export function serverContainerName(pod: KubeObject | undefined): string {
   return String(pod?.spec?.containers?.[0]?.name);
+}
+
+/** Returns when the server's container has started, or undefined if it does not run. */
+export function findStartTime({ object }: RunningPod): string | undefined {
+  const container = asMaps(object?.status?.containerStatuses).find(({ name }) => name === serverContainerName(object));
+  return at(container, 'state', 'running', 'startedAt');
 }

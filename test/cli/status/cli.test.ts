@@ -40,7 +40,7 @@ test("another chart's system is compared with its manifests", async () => {
   const cluster = clusterWith(ETCD);
   crash(cluster.find('Pod', 'locks-0'));
   expect(await statusOf(cluster)).toMatch(
-    /at risk .*\n +serves, but would not survive the loss of a node, as its manifests would/,
+    /at risk .*\n +locks-0 is crash-looping.*\n.*\n +serves, but would not survive the loss of a node, as its manifests would/,
   );
 });
 
@@ -141,11 +141,14 @@ describe('what cannot be read', () => {
   });
 });
 
-test('it only reads, of Secrets only the names, and the number of its calls does not depend on the pods', async () => {
+test('apart from its questions to servers it only lists, of Secrets only the names, however many pods there are', async () => {
   const callsWith = async (replicas: number) => {
     const cluster = new FakeCluster(installed([...KAFKA, deployment('web', 'shop', { replicas })]));
     await cluster.run(run);
-    return cluster.calls.slice(1).map(({ args }) => args.slice(args.indexOf('get')).join(' '));
+    return cluster.calls
+      .slice(1)
+      .filter(({ args }) => !/ (exec|logs) \S+ events-/.test(args.join(' ')))
+      .map(({ args }) => args.slice(args.indexOf('get')).join(' '));
   };
   const calls = await callsWith(1);
   expect(await callsWith(500)).toEqual(calls);

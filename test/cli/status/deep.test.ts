@@ -1,4 +1,6 @@
-import { CASSANDRA, CLOUDNATIVE_PG, clusterWith, entryOf, KAFKA, POSTGRES, statusOf, VALKEY } from './programs';
+import { CASSANDRA, CLOUDNATIVE_PG, clusterWith, crash, entryOf, KAFKA, POSTGRES, statusOf, VALKEY } from './programs';
+import { KubectlCall } from '../../../src/cli/cluster/kubectl';
+import { run } from '../../../src/cli/status/cli';
 import { KubeObject } from '../../../src/core/manifests/kube-object';
 import { FakeCluster } from '../cluster/fake-cluster';
 
@@ -12,7 +14,7 @@ function answering(program: KubeObject[], answers: Answers): FakeCluster {
 }
 
 async function report(cluster: FakeCluster, name: string): Promise<string> {
-  const { state, problems } = await entryOf(cluster, name, '--deep');
+  const { state, problems } = await entryOf(cluster, name);
   return [
     state,
     ...problems.map(({ subjects, text }: { subjects: string[]; text: string }) => [...subjects, text].join(' ')),
@@ -27,6 +29,7 @@ test.each([
   ['silent \nfree-kib 900000', /^down\ndb-server-0 answers no query$/],
   [`${PRIMARY}stalled-seconds 10`, /^down\ndb-server-0 has waited for its volume/],
   [PRIMARY.replace('900000', '0'), /^down\ndb-server-0 has a full volume/],
+  [`${PRIMARY}free-kib 0`, /^down\ndb-server-0 has a full volume/],
   [PRIMARY.replace('connections 90', 'connections 0'), /^at-risk\n.*all connections are used/],
 ])('PostgreSQL answers %j', async (answer, expected) => {
   expect(await report(answering(POSTGRES, { 'db-server-0': answer }), 'db')).toMatch(expected);
@@ -37,6 +40,11 @@ test.each<[string, Answers, RegExp]>([
   ['one streams', { 'db-1': `${PRIMARY}streaming db-2` }, /^at-risk\n.*not survive[^]*db-3 does not stream/],
   ['none streams', { 'db-1': PRIMARY }, /^down\n/],
   ['the primary is frozen', { 'db-1': 'silent ' }, /^down\ndb-1 answers no query/],
+  [
+    'the primary has no connection left',
+    { 'db-1': 'silent FATAL: sorry, too many clients already' },
+    /^at-risk\n.*are used$/,
+  ],
   ['all are standbys', { 'db-1': STANDBY }, /^down\nno Ready instance is the primary/],
 ])('on CloudNativePG, %s', async (_, changed, expected) => {
   const answers = { 'db-1': `${PRIMARY}streaming db-2\nstreaming db-3`, 'db-2': STANDBY, 'db-3': STANDBY, ...changed };
@@ -117,7 +125,7 @@ test.each<[string, Answers, RegExp]>([
 
 test("a second member of Kafka is asked if the first can't answer", async () => {
   const cluster = answering(KAFKA, { quorum: QUORUM, partitions: '' });
-  cluster.failures = [[/exec .* events-broker-0 /, 'no answer within 110 s']];
+  cluster.failures = [[/exec .* events-broker-0 [^]* partitions$/, 'no answer within 110 s']];
   expect(await report(cluster, 'events')).toBe('healthy');
   cluster.failures = [[/exec .* events-broker-\d /, 'no answer within 110 s']];
   expect(await report(cluster, 'events')).toMatch(/^unknown\n.*could not be asked: no answer/);
@@ -145,16 +153,47 @@ test.each([
   expect(await report(cluster, 'users')).toMatch(expected);
 });
 
-test('without the permission, the state is unknown and no node may be drained', async () => {
-  const cluster = clusterWith(VALKEY);
-  expect(await report(cluster, 'sessions')).toMatch(/^unknown\n.*could not be asked: forbidden$/);
-  expect(await statusOf(cluster, '--deep', '--draining', 'a')).toContain(
-    'must not be drained: its servers could not be asked',
+describe('without the permission', () => {
+  const isExec = ({ args }: KubectlCall) => args.includes('exec');
+
+  test('--deep makes the state unknown, and no node may be drained', async () => {
+    const cluster = clusterWith(VALKEY);
+    expect(await statusOf(cluster, '--deep')).toMatch(/ unknown .*\n.*could not be asked: forbidden\n/);
+    expect(await statusOf(cluster, '--deep', '--draining', 'a')).toContain(
+      'must not be drained: its servers could not be asked',
+    );
+  });
+
+  test.each(['forbidden', 'Error from server: admission webhook "deny-exec" denied the request'])(
+    'the verdict says that the servers were not asked: %s',
+    async (failure) => {
+      const cluster = clusterWith(VALKEY);
+      cluster.exec = () => ({ failure });
+      expect(await cluster.run(run)).toMatchObject({
+        exitCode: 0,
+        out: expect.stringMatching(/^healthy: .*; the servers of sessions were not asked$/m),
+      });
+    },
   );
+
+  test('logs that cannot be read are named too', async () => {
+    const cluster = clusterWith(VALKEY);
+    cluster.failures = [[/ logs /, 'forbidden']];
+    expect(await statusOf(cluster)).toContain("not asked (exec is forbidden, and the logs can't be read): sessions");
+  });
+
+  test('--wait tries each server only once', async () => {
+    const cluster = clusterWith(VALKEY);
+    crash(cluster.find('Pod', 'sessions-server-0'));
+    await cluster.run(run, '--wait', '1m');
+    expect(cluster.calls.filter(isExec)).toHaveLength(2);
+  });
 });
 
-test('without --deep nothing runs in a pod, and the output says so', async () => {
-  const cluster = clusterWith(VALKEY);
-  expect(await statusOf(cluster)).toContain('the servers were not asked');
-  expect(cluster.calls.filter(({ args }) => args.includes('exec'))).toEqual([]);
+test('--wait goes on until the servers answer well', async () => {
+  const answers = { 'db-server-0': PRIMARY.replace('900000', '0') };
+  const cluster = answering(POSTGRES, answers);
+  cluster.afterPause = () => (answers['db-server-0'] = PRIMARY);
+  expect((await cluster.run(run, '--wait', '1m')).exitCode).toBe(0);
+  expect(cluster.progress).toContain('db-server-0 has a full volume');
 });

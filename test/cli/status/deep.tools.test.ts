@@ -14,9 +14,9 @@ describe('the check of a volume', () => {
   afterAll(() => folders.remove());
 
   /** `tick` stands for the passing of a second. */
-  function check(state: string, tick: string = ':'): string {
+  function check(state: string, tick: string = ':', args: string = ''): string {
     const status = folders.write('proc/7/task/7/status', `State:\t${state}\nvoluntary_ctxt_switches:\t5\n`);
-    const script = `sleep() { ${tick}; }\n${healthCheckScript(readScript('postgresql/commands/scripts/pooler.sh'))}\nreport_volume "$PROC"`;
+    const script = `sleep() { ${tick}; }\n${healthCheckScript(readScript('postgresql/commands/scripts/pooler.sh'))}\nreport_volume "$PROC" ${args}`;
     return spawnSync('bash', ['-c', script], {
       env: { PATH: process.env.PATH, PROC: `${folders.home}/proc`, CGROUP: folders.home, status },
       encoding: 'utf8',
@@ -27,9 +27,14 @@ describe('the check of a volume', () => {
     expect(check('D (disk sleep)')).toBe('stalled-seconds 10\n');
   });
 
+  test('reports a missing file, and the space of a second folder', () => {
+    expect(check('S', ':', '7/task "$CGROUP"')).toMatch(/^(free-kib \d+\nsize-kib \d+\n){2}$/);
+    expect(check('S', ':', 'gone')).toMatch(/^missing-file \S+\/proc\/gone\nfree-kib/);
+  });
+
   test('reports the free space if threads are idle, or run between their waits', () => {
-    expect(check('S (sleeping)')).toMatch(/^free-kib \d+\n$/);
-    expect(check('D (disk sleep)', 'sed -i s/5/6/ "$status"')).toMatch(/^free-kib \d+\n$/);
+    expect(check('S (sleeping)')).toMatch(/^free-kib \d+\nsize-kib \d+\n$/);
+    expect(check('D (disk sleep)', 'sed -i s/5/6/ "$status"')).toMatch(/^free-kib \d+\nsize-kib \d+\n$/);
   });
 });
 

@@ -16,7 +16,7 @@ function postgresAnswering(facts: string): FakeCluster {
 }
 
 async function deepReport(cluster: FakeCluster, name: string): Promise<string> {
-  const { state, problems } = await entryOf(cluster, name, '--deep');
+  const { state, problems } = await entryOf(cluster, name);
   return [state, ...problems.map(({ subjects, text, next }: Fields) => `${subjects} ${text} -> ${next}`)].join('\n');
 }
 
@@ -40,7 +40,7 @@ describe('a kill for memory', () => {
     expect(await deepReport(postgresAnswering(facts), 'db')).toMatch(expected);
   });
 
-  test('is also counted in the members of Kafka that have no other check', async () => {
+  test('is counted in each member of Kafka', async () => {
     const cluster = clusterWith(KAFKA);
     cluster.exec = (pod) => ({ value: `oom-kills ${pod === 'events-broker-2' ? 1 : 0}` });
     expect(await deepReport(cluster, 'events')).toMatch(/^healthy\nevents-broker-2 has lost 1 process [^\n]*$/);

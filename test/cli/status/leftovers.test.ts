@@ -34,6 +34,22 @@ test.each([
   });
 });
 
+test('a cluster that kubectl has pruned is gone, and the command for the rest spares its PVCs', async () => {
+  const unpruned = ['Certificate', 'Issuer', 'NetworkPolicy', 'PodDisruptionBudget', 'Role', 'ServiceAccount'];
+  const cluster = uninstallValkey(clusterWith(POSTGRES, VALKEY), ...unpruned, 'PersistentVolumeClaim');
+  const { exitCode, out } = await cluster.run(run);
+  const command = /^sessions .* leftovers .*\n +-> if it is meant to be gone, run (.*)/m.exec(out)![1];
+  expect(exitCode).toBe(0);
+  expect(new Set(command.match(/\S+(?=\/)/g))).toEqual(
+    new Set(unpruned.map((kind) => kind.toLowerCase().replace(/certificate|issuer/, '$&.cert-manager.io'))),
+  );
+});
+
+test('a cluster whose StatefulSet and Services were deleted is down', async () => {
+  const cluster = uninstallValkey(clusterWith(VALKEY), 'NetworkPolicy', 'ServiceAccount', 'ConfigMap');
+  expect(await statusOf(cluster)).toMatch(/^sessions +Valkey +down/m);
+});
+
 test('nothing is called a leftover while the workloads cannot be read', async () => {
   const cluster = uninstallValkey(clusterWith(VALKEY), 'Job');
   cluster.failures = [[/statefulsets$/, 'forbidden']];

@@ -176,7 +176,7 @@ describe.each(EXPORTS)('in the namespace $namespace of the example $example,', (
 
   test.each(names)('%s without any server fails --wait', async (name) => {
     const servers = objects.filter((object) => SERVERS.test(object.kind) && instanceOf(object) === name);
-    const { exitCode, out } = await status(clusterWithout(objects, ...servers), name, '--deep', '--wait', '5s');
+    const { exitCode, out } = await status(clusterWithout(objects, ...servers), name, '--wait', '5s');
     expect([exitCode, out]).toEqual([1, expect.stringMatching(/^\S+ .* (down|leftovers)\b/m)]);
   });
 });

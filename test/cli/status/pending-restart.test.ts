@@ -1,5 +1,6 @@
-import { CLOUDNATIVE_PG, clusterWith, entryOf, statusOf } from './programs';
+import { CLOUDNATIVE_PG, clusterWith, crash, entryOf, setContainer, statusOf } from './programs';
 import { ValkeyCluster, ValkeyVersion } from '../../../src';
+import { Fields } from '../../../src/core/manifests/value';
 import { FakeCluster } from '../cluster/fake-cluster';
 import { condition, manifestsOf } from '../cluster/installed';
 
@@ -44,4 +45,38 @@ test.each([
   expect(
     problems.filter((problem: object) => !JSON.stringify(before.problems).includes(JSON.stringify(problem))),
   ).toEqual([expect.objectContaining({ state, text })]);
+});
+
+describe('a held pod that is not Ready', () => {
+  const DELETE = 'run kubectl delete --context=test -n shop pod cache-server-0';
+
+  function failing(revision: string, fail: (pod: Fields) => void = crash): FakeCluster {
+    const cluster = cacheWith([revision, 'old', 'old']);
+    cluster.find('StatefulSet', 'cache-server').status.currentRevision = 'old';
+    fail(cluster.find('Pod', 'cache-server-0'));
+    return cluster;
+  }
+
+  test('is said to have got the held change', async () => {
+    expect(await statusOf(failing('new'))).toContain(
+      `cache-server-0 has started with a held change\n      -> if that is the cause, revert it, apply, and ${DELETE}`,
+    );
+  });
+
+  test('must be deleted after the revert, and does not wait with the others', async () => {
+    const { cause, problems } = await entryOf(failing('reverted'), 'cache');
+    expect(cause).toMatchObject({ subjects: ['cache-server-0'], next: DELETE });
+    expect(problems.at(-1)).toMatchObject({ subjects: ['cache-server-1', 'cache-server-2'], state: 'healthy' });
+  });
+
+  test('has a full volume as its first cause', async () => {
+    const cluster = failing('old');
+    cluster.logs['cache-server-0'] = 'Write error: No space left on device';
+    expect((await entryOf(cluster, 'cache')).cause.text).toContain('its volume is full');
+  });
+
+  test('is left alone while it recovers', async () => {
+    const cluster = failing('old', (pod) => setContainer(pod, { running: {} }));
+    expect(await statusOf(cluster)).toContain(`-> unless its log shows progress, ${DELETE}`);
+  });
 });

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Functions for the scripts of `cdk8s-data status --deep`, which sends this file and one of them to bash in a server's container.
+# Functions for the scripts of `cdk8s-data status`, which sends this file and one of them to bash in a server's container.
 # The scripts change no data. They print facts, each as a line with a key, a space and a value.
 
 : "${PROC:=/proc}"
@@ -25,17 +25,21 @@ is_stalled() {
   done
 }
 
-# report_volume FOLDER: prints free-kib, and stalled-seconds if a process of the container hangs.
+# report_volume FOLDER [FILE [OTHER-FOLDER]]: prints stalled-seconds if a process of the container hangs. Otherwise it prints free-kib and size-kib
+# for each folder, and missing-file if the first one lacks a file that a running server always has.
 report_volume() {
-  local thread free
+  local thread size free
   for thread in $(waiting_threads); do
     if is_stalled "$thread"; then
       echo "stalled-seconds $STALL_SECONDS"
       return
     fi
   done
-  timeout 5 df -Pk "$1" | tail -n 1 | {
-    read -r _ _ _ free _
+  if [ -n "${2:-}" ] && [ ! -e "$1/$2" ]; then
+    echo "missing-file $1/$2"
+  fi
+  timeout 5 df -Pk "$1" "${@:3}" | tail -n +2 | while read -r _ size _ free _; do
     echo "free-kib $free"
-  }
+    echo "size-kib $size"
+  done
 }

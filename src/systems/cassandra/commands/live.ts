@@ -1,5 +1,6 @@
 import { join } from 'path';
 import { at } from '../../../core/manifests/value';
+import { MIN_FREE_CASSANDRA_VOLUME_RATIO } from '../../../core/metrics/thresholds';
 import { scriptReader } from '../../../core/script/script-folder';
 import {
   execArguments,
@@ -31,6 +32,7 @@ export const CASSANDRA_LIVE: LiveDefinition = {
       })),
     faults: (results) => [...results.outputs.flatMap(memberFaults), ...ringFaults(results)],
   },
+  minFreeVolumeRatio: MIN_FREE_CASSANDRA_VOLUME_RATIO,
   clientArguments: ([member]) => execArguments(member, 'cqlsh'),
   runbooks: { volume: `${PAGE}#cassandravolumefilling`, job: `${PAGE}#cassandrajobfailed` },
 };

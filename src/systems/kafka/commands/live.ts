@@ -6,7 +6,10 @@ import { scriptReader } from '../../../core/script/script-folder';
 import {
   execArguments,
   Fault,
+  CheckOutput,
   CheckResults,
+  findVolumeFault,
+  HealthCheck,
   LiveDefinition,
   healthCheckScript,
   RunningPod,
@@ -29,19 +32,31 @@ const LIST_TOPICS =
 export const KAFKA_LIVE: LiveDefinition = {
   deepHealth: {
     checks: (ready) =>
-      Object.entries({ quorum: 'controller', partitions: 'broker' })
-        .map(([subject, role]) => ({
-          candidates: membersWithRole(role, ready).slice(0, MAX_MEMBERS_TRIED),
-          script: healthCheckScript(readScript('health.sh')),
-          args: [subject],
-          timeoutSeconds: 110,
-        }))
-        .filter(({ candidates }) => candidates.length > 0),
-    faults: (results) => [...partitionFaults(results), ...quorumFaults(results)],
+      [
+        healthCheck('quorum', membersWithRole('controller', ready)),
+        healthCheck('partitions', membersWithRole('broker', ready)),
+        ...ready.map((member) => healthCheck('volume', [member])),
+      ].filter(({ candidates }) => candidates.length > 0),
+    faults: (results) => [
+      ...results.outputs.flatMap(volumeFaults),
+      ...partitionFaults(results),
+      ...quorumFaults(results),
+    ],
   },
   clientArguments: (ready) => execArguments(membersWithRole('broker', ready)[0] ?? ready[0], 'bash', '-c', LIST_TOPICS),
   runbooks: { volume: `${PAGE}#kafkavolumefull`, job: `${PAGE}#kafkajobfailed` },
 };
+
+function healthCheck(subject: string, members: readonly RunningPod[]): HealthCheck {
+  const script = healthCheckScript(readScript('health.sh'));
+  return { candidates: members.slice(0, MAX_MEMBERS_TRIED), script, args: [subject], timeoutSeconds: 110 };
+}
+
+function volumeFaults(output: CheckOutput): Fault[] {
+  const text = findVolumeFault(output);
+  const runbook = output.facts.has('stalled-seconds') ? `${PAGE}#kafkabrokerstalled` : KAFKA_LIVE.runbooks.volume;
+  return text ? [{ effect: 'impaired', member: output.member.name, text, runbook }] : [];
+}
 
 /** Returns the brokers or the controllers. A member may have both roles. */
 function membersWithRole(role: string, members: readonly RunningPod[]): RunningPod[] {

@@ -1,4 +1,5 @@
 import { postgresChanges, postgresHoldConflicts } from './changes/postgres-changes';
+import { CLOUDNATIVE_PG_ERRORS } from './cloudnative-pg/live';
 import { CLOUDNATIVE_PG } from './cloudnative-pg/model';
 import { CLOUD_NATIVE_PG_RESOURCES } from './cloudnative-pg/resources';
 import { CRUNCHY } from './crunchy';
@@ -73,5 +74,5 @@ export const POSTGRESQL_SUPPORT: SystemSupport = {
   },
   profiles: [POSTGRESQL_PROFILE],
   backupSchedule: SCHEDULED_BACKUPS,
-  logErrors: POSTGRES_JOB_ERRORS,
+  logErrors: [...CLOUDNATIVE_PG_ERRORS, ...POSTGRES_JOB_ERRORS],
 };

@@ -7,6 +7,7 @@ import {
   findFact,
   Fault,
   LiveDefinition,
+  LogSign,
   HealthCheck,
   healthCheckScript,
   CheckOutput,
@@ -22,29 +23,50 @@ export function instanceHealthCheck(member: RunningPod): HealthCheck {
   return { candidates: [member], script: healthCheckScript(readScript('health.sh')), timeoutSeconds: 70 };
 }
 
+/** The server's refusals of a client for which it has no connection. */
+const NO_CONNECTION = /too many clients already|remaining connection slots are reserved/;
+
+/** `alertsPage` has the runbooks of a backend's alerts. */
+export function instanceLogSigns(alertsPage: string): LogSign[] {
+  return [
+    { pattern: NO_CONNECTION, text: 'all connections are used', runbook: `${alertsPage}#postgresconnectionsnearlimit` },
+    {
+      pattern: /all server processes terminated; reinitializing/,
+      text: 'it has crashed',
+      runbook: 'docs/troubleshooting.md#a-server-has-crashed',
+    },
+  ];
+}
+
 /** Returns the faults of one instance. Those of the primary block writes. */
-export function instanceFaults(output: CheckOutput, isPrimary: boolean, noAnswerPage: string): Fault[] {
+export function instanceFaults(
+  output: CheckOutput,
+  isPrimary: boolean,
+  alertsPage: string,
+  noAnswerPage: string,
+): Fault[] {
   const baseFault = { member: output.member.name, effect: isPrimary ? 'blocked' : 'impaired' } as const;
   const volume = findVolumeFault(output);
   if (volume) {
     const alert = output.facts.has('stalled-seconds') ? 'postgresdiskstalled' : 'postgresvolumefilling';
-    return [{ ...baseFault, text: volume, runbook: `${ALERTS_PAGE}#${alert}` }];
+    return [{ ...baseFault, text: volume, runbook: `${alertsPage}#${alert}` }];
   }
-  if (!output.facts.has('role')) {
-    const error = findFact(output, 'silent');
-    return [{ ...baseFault, text: `answers no query${error ? `: ${error}` : ''}`, runbook: noAnswerPage }];
+  // these commits may also use up the connections
+  const waiting = Number(findFact(output, 'waiting-commits'));
+  if (waiting > 0) {
+    const runbook = 'docs/postgresql/cloudnative-pg.md#postgrescommitswait';
+    return [{ ...baseFault, text: `has ${formatCount(waiting, 'commit')} that no standby confirms`, runbook }];
   }
-  if (Number(findFact(output, 'free-connections')) <= 0) {
-    const runbook = `${ALERTS_PAGE}#postgresconnectionsnearlimit`;
+  const error = findFact(output, 'silent') ?? '';
+  if (Number(findFact(output, 'free-connections')) <= 0 || NO_CONNECTION.test(error)) {
+    const runbook = `${alertsPage}#postgresconnectionsnearlimit`;
     return [
       { ...baseFault, effect: 'warning', text: 'refuses new clients, because all connections are used', runbook },
       ...lockFaults(output),
     ];
   }
-  const waiting = Number(findFact(output, 'waiting-commits'));
-  if (waiting > 0) {
-    const runbook = 'docs/postgresql/cloudnative-pg.md#postgrescommitswait';
-    return [{ ...baseFault, text: `has ${formatCount(waiting, 'commit')} that no standby confirms`, runbook }];
+  if (!output.facts.has('role')) {
+    return [{ ...baseFault, text: `answers no query${error && `: ${error}`}`, runbook: noAnswerPage }];
   }
   return lockFaults(output);
 }
@@ -54,8 +76,11 @@ export const POSTGRESQL_LIVE: LiveDefinition = {
   deepHealth: {
     checks: (ready) => ready.map(instanceHealthCheck),
     faults: ({ outputs }) =>
-      outputs.flatMap((output) => instanceFaults(output, true, 'docs/postgresql/README.md#when-the-server-hangs')),
+      outputs.flatMap((output) =>
+        instanceFaults(output, true, ALERTS_PAGE, 'docs/postgresql/README.md#when-the-server-hangs'),
+      ),
   },
+  logSigns: instanceLogSigns(ALERTS_PAGE),
   clientArguments: ([server]) => execArguments(server, 'psql'),
   runbooks: {
     volume: `${ALERTS_PAGE}#postgresvolumefilling`,

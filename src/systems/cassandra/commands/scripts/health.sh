@@ -21,4 +21,4 @@ if status=$(timeout 45 nodetool status 2>&1); then
 else
   echo "silent ${status%%$'\n'*}"
 fi
-report_volume /var/lib/cassandra
+report_volume /var/lib/cassandra data/system

@@ -1,7 +1,8 @@
 # shellcheck shell=bash disable=SC2154 # kafka-member.sh sets quorum, partitions and reason
 # Asks Kafka with the functions and the credentials of a member's probes. Fails with the reason if a tool does.
-#   kafka.sh quorum      prints `node ID DIRECTORY STATUS MILLISECONDS-BEHIND` for each controller and broker
-#   kafka.sh partitions  prints `under-replicated` and `under-min-isr`, each with `PARTITION REPLICAS ISR ADDING ELR LEADER`
+#   health.sh volume      prints the facts of report_volume
+#   health.sh quorum      prints `node ID DIRECTORY STATUS MILLISECONDS-BEHIND` for each controller and broker
+#   health.sh partitions  prints `under-replicated` and `under-min-isr`, each with `PARTITION REPLICAS ISR ADDING ELR LEADER`
 
 TOOL_SECONDS=45
 
@@ -24,6 +25,11 @@ report_partitions() {
   describe_partitions "$TOOL_SECONDS" "--$1-partitions" || fail
   report "$1" "$partitions"
 }
+
+if [ "$1" = volume ]; then
+  report_volume "$DATA_DIR" meta.properties
+  exit
+fi
 
 if [ "$1" = quorum ]; then
   describe_quorum "$TOOL_SECONDS" || fail

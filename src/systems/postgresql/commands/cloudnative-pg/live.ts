@@ -1,4 +1,5 @@
 import { KubeObject, objectNameOf } from '../../../../core/manifests/kube-object';
+import { readReferences } from '../../../../core/manifests/references';
 import { asMaps, at } from '../../../../core/manifests/value';
 import { WAITING_FOR_SWITCHOVER } from '../../../../gitops/known-health';
 import {
@@ -6,6 +7,7 @@ import {
   Backups,
   execArguments,
   findFact,
+  findVolumeFault,
   Fault,
   CheckResults,
   LiveDefinition,
@@ -15,13 +17,29 @@ import {
 } from '../../../../support/model/live';
 import { findCondition } from '../../../../support/model/read/health';
 import { Inventory } from '../../../../support/model/read/inventory';
-import { readReferences } from '../../../../core/manifests/references';
-import { instanceFaults, instanceHealthCheck, POSTGRESQL_LIVE, readScript } from '../live';
+import { LogError } from '../../../../support/system-support';
+import { instanceFaults, instanceHealthCheck, instanceLogSigns, POSTGRESQL_LIVE, readScript } from '../live';
 
 const PAGE = 'docs/postgresql/cloudnative-pg.md';
 const [BACKUP, SCHEDULED_BACKUP] = ['Backup', 'ScheduledBackup'].map((kind) => `postgresql.cnpg.io/${kind}`);
 const OBJECT_STORE = 'barmancloud.cnpg.io/ObjectStore';
 const LOOPBACK_ADDRESS = '127.0.0.1';
+
+/** The errors of an instance's manager, and the phases of a Cluster (internal/controller/cluster_controller.go). */
+export const CLOUDNATIVE_PG_ERRORS: readonly LogError[] = [
+  {
+    pattern: /Detected low-disk space condition|Not enough disk space/,
+    text: 'its volume is full',
+    nextStep: `see ${PAGE}#postgresvolumefilling`,
+    isRootCause: true,
+  },
+  {
+    pattern: /Instance Status Extraction Error/,
+    text: 'the operator reaches no instance',
+    nextStep: "check that namespaceName of CloudNativePg.existing() is the operator's namespace, and then the network",
+    isRootCause: true,
+  },
+];
 
 export const CLOUDNATIVE_PG_LIVE: LiveDefinition = {
   deepHealth: {
@@ -38,6 +56,7 @@ export const CLOUDNATIVE_PG_LIVE: LiveDefinition = {
       ),
     faults: (results) => [...replicationFaults(results), ...results.outputs.flatMap(poolerFaults)],
   },
+  logSigns: instanceLogSigns(PAGE),
 
   clientArguments(ready, { objects: [cluster] }) {
     const primary = ready.find(({ name }) => name === at(cluster, 'status', 'currentPrimary'));
@@ -59,8 +78,9 @@ function replicationFaults({ system, outputs, isComplete }: CheckResults): Fault
   const instances = outputs.filter(({ member }) => member.pool.role !== 'proxy');
   const primary = instances.find(({ member }) => member.name === at(cluster, 'status', 'currentPrimary'));
   const runbook = `${PAGE}#postgresnoprimary`;
-  const faults = instances.flatMap((output) => instanceFaults(output, output === primary, runbook));
-  if (faults.some(({ effect }) => effect === 'blocked')) return faults;
+  const faults = instances.flatMap((output) => instanceFaults(output, output === primary, PAGE, runbook));
+  // its own fault says why it has not answered
+  if (primary && !primary.facts.has('role')) return faults;
   if (!primary || (findFact(primary, 'role') !== 'primary' && !isReplicaSite(cluster))) {
     return isComplete ? [...faults, { effect: 'blocked', text: 'no Ready instance is the primary', runbook }] : faults;
   }
@@ -73,7 +93,15 @@ function replicationFaults({ system, outputs, isComplete }: CheckResults): Fault
       text: 'does not stream from the primary',
       runbook: `${PAGE}#postgresstandbymissing`,
     }));
-  return [...faults, ...detached];
+  const isolation: Fault = {
+    effect: 'warning',
+    member: primary.member.name,
+    text: 'is the primary, but is cut off from all its standbys, which are Ready',
+    runbook: `${PAGE}#postgresprimaryisolated`,
+  };
+  // with one standby, either side may be at fault
+  const isIsolated = streaming.length === 0 && detached.length > 1 && !instances.some(findVolumeFault);
+  return [...(isIsolated ? [isolation] : []), ...faults, ...detached];
 }
 
 /** Whether the Cluster follows another site. All its instances are then standbys. */

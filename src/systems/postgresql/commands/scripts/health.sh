@@ -41,4 +41,4 @@ if answer=$(ask_server 2>&1); then
 else
   echo "silent ${answer%%$'\n'*}"
 fi
-report_volume "$PGDATA"
+report_volume "$PGDATA" global/pg_control "$PGDATA/pg_wal"

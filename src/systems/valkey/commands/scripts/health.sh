@@ -43,4 +43,8 @@ if ((REPLICAS > 1)); then
   echo "sentinel $(ask 26379 sentinel ckquorum primary | head -n 1)"
   echo "proxy $(proxy_state || ask 6380 role | head -n 1)"
 fi
-report_volume /data
+if [[ $info == *aof_enabled:1* ]]; then
+  report_volume /data appendonlydir
+else
+  report_volume /data
+fi

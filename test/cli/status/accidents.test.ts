@@ -1,0 +1,163 @@
+import { CASSANDRA, CLOUDNATIVE_PG, clusterWith, crash, entryOf, KAFKA, POSTGRES, statusOf, VALKEY } from './programs';
+import { KubeObject } from '../../../src/core/manifests/kube-object';
+import { Fields } from '../../../src/core/manifests/value';
+import { FakeCluster, hoursAgo } from '../cluster/fake-cluster';
+import { condition, stored } from '../cluster/installed';
+
+const GIB = 2 ** 20;
+const POSTGRES_FACTS = 'role primary\nfree-connections 90\nstreaming db-2\nstreaming db-3\n';
+
+const space = (freeGib: number, sizeGib: number) => `free-kib ${freeGib * GIB}\nsize-kib ${sizeGib * GIB}\n`;
+const minutesAgo = (minutes: number) => hoursAgo(minutes / 60);
+
+/** Returns the state, the first problem and its next step, as the text has them. */
+async function firstLines(cluster: FakeCluster, name: string): Promise<string> {
+  const [, state, problem = '', next = ''] =
+    / {2}(healthy|at risk|down|unknown) .*(?:\n {4}(\S.*)(?:\n +> .*)*(?:\n +(-> .*))?)?/.exec(
+      await statusOf(cluster, name),
+    )!;
+  return `${state}: ${problem} ${next}`.trim();
+}
+
+/** `facts` come from one pod, which has a PVC of 20 GiB. */
+function answering(program: KubeObject[], pod: string, facts: string): FakeCluster {
+  const cluster = clusterWith(program);
+  for (const claim of cluster.objects.filter(({ kind }) => kind === 'PersistentVolumeClaim')) {
+    claim.status.capacity = { storage: '20Gi' };
+  }
+  const usual = program === VALKEY ? 'role master\n' : POSTGRES_FACTS;
+  cluster.exec = (name) => ({ value: (name === pod ? facts : '') + usual });
+  return cluster;
+}
+
+describe('a volume', () => {
+  test.each([
+    ['db', POSTGRES, 'db-server-0', 15, 'postgresql/alerts.md#postgres'],
+    ['sessions', VALKEY, 'sessions-server-1', 15, 'valkey/alerts.md#valkey'],
+    ['events', KAFKA, 'events-broker-2', 15, 'kafka/operations.md#kafka'],
+    ['users', CASSANDRA, 'users-node-1', 40, 'cassandra/README.md#cassandra'],
+  ])("of %s is at risk below the alert's threshold", async (name, program, pod, percent, runbook) => {
+    const withFree = (free: number) => firstLines(answering(program, pod, space(free / 5, 20)), name);
+    expect(await withFree(percent + 0.5)).toBe('healthy:');
+    expect(await withFree(percent - 0.5)).toContain(
+      `at risk: ${pod} has only ${percent - 1} % of its volume free, and needs ${percent} % -> see docs/${runbook}volume`,
+    );
+  });
+
+  test.each([
+    ['is a folder on a larger disk with room for it', space(20, 500), /^healthy/],
+    ['is a folder on a larger disk without room', space(1, 500), /^at risk: .* only 5 %/],
+    ['for the WAL counts too', space(19, 20) + space(0.1, 2), /^at risk: .* only 5 %/],
+    ['with a few MiB still takes writes', space(0.008, 20), /^at risk: .* only 0 %/],
+    ['has lost its files', 'missing-file /data/x\n', /^at risk: db-server-0 has lost the files on its volume/],
+  ])('that %s', async (_, facts, expected) => {
+    expect(await firstLines(answering(POSTGRES, 'db-server-0', facts), 'db')).toMatch(expected);
+  });
+
+  test('that is full in a Ready broker is the first cause', async () => {
+    expect(await firstLines(answering(KAFKA, 'events-broker-2', space(0, 20)), 'events')).toMatch(
+      /^at risk: events-broker-2 has a full volume -> .*#kafkavolumefull$/,
+    );
+  });
+});
+
+describe('a crash', () => {
+  test.each([
+    ['a minute ago', 137, 1, 60, /^at risk: events-broker-1 has crashed 60 s ago .*137\) -> .* -c broker --previous$/],
+    ['an hour ago', 1, 60, 600, /^healthy: events-broker-1 has crashed 60 min ago/],
+    ['by a signal in a new pod', 137, 1, 2, /^at risk/],
+    ['with an error in an old pod', 1, 1, 60, /^at risk/],
+    ['is no failed first start', 1, 1, 2, /^healthy:$/],
+    ['is no restart for a new certificate', 143, 1, 60, /^healthy:$/],
+  ])('%s', async (_, exitCode, minutes, podMinutes, expected) => {
+    const cluster = clusterWith(KAFKA);
+    const { status } = cluster.find('Pod', 'events-broker-1');
+    status.startTime = minutesAgo(podMinutes);
+    status.containerStatuses[0].lastState = { terminated: { exitCode, finishedAt: minutesAgo(minutes) } };
+    expect(await firstLines(cluster, 'events')).toMatch(expected);
+  });
+
+  test.each([
+    [0.1, /^at risk: db-server-0 has recovered from a crash 6 s ago/],
+    [11, /^healthy: db-server-0 has recovered/],
+  ])('inside of the container, %d minutes ago', async (minutes, expected) => {
+    const cluster = answering(POSTGRES, 'db-server-0', `recovered-at ${minutesAgo(minutes)}\n`);
+    expect(await firstLines(cluster, 'db')).toMatch(expected);
+  });
+});
+
+describe('a Ready server that may not be asked has logged', () => {
+  const FULL = 'FATAL:  could not write init file: No space left on device';
+
+  test.each([
+    ['a full volume', FULL, 0.5, /^at risk: db-server-0 has logged 30 s ago that its volume is full -> .*filling$/],
+    ['it long ago', FULL, 11, /^healthy:$/],
+    ['a refusal', 'FATAL:  sorry, too many clients already', 1, /^at risk: .* all connections are used/],
+    ['a crash', 'LOG:  all server processes terminated; reinitializing', 1, /^at risk: .* it has crashed/],
+    [
+      'a full /dev/shm',
+      'could not resize shared memory segment "/x" to 8 bytes: No space left on device',
+      1,
+      /^healthy:$/,
+    ],
+  ])('%s', async (_, line, minutes, expected) => {
+    const cluster = clusterWith(POSTGRES);
+    cluster.logs['db-server-0'] = `${minutesAgo(minutes)} ${line}\n${minutesAgo(0)} LOG:  checkpoint starting\n`;
+    expect(await firstLines(cluster, 'db')).toMatch(expected);
+  });
+});
+
+describe('on CloudNativePG', () => {
+  const step = (anchor: string) => `-> see docs/postgresql/cloudnative-pg.md#${anchor}`;
+
+  function inPhase(phase: string): FakeCluster {
+    const cluster = clusterWith(CLOUDNATIVE_PG);
+    Object.assign(cluster.find('Cluster', 'db').status, { phase, ...condition('Ready', 'False') });
+    return cluster;
+  }
+
+  test.each([
+    ['free-connections 0\n', 'postgresconnectionsnearlimit'],
+    [space(0, 20), 'postgresvolumefilling'],
+    ['stalled-seconds 10\n', 'postgresdiskstalled'],
+  ])('the step for %j is on its own page', async (facts, anchor) => {
+    expect(await firstLines(answering(CLOUDNATIVE_PG, 'db-1', facts), 'db')).toContain(step(anchor));
+  });
+
+  test('a primary without its standbys is at fault, and not they', async () => {
+    const cluster = clusterWith(CLOUDNATIVE_PG);
+    cluster.exec = (pod) => ({ value: pod === 'db-1' ? 'role primary\nwaiting-commits 2' : 'role standby' });
+    expect(await firstLines(cluster, 'db')).toMatch(/^down: db-1 is the primary, but is cut off .*primaryisolated$/);
+  });
+
+  test('instances that stop for lack of space have a full volume', async () => {
+    const cluster = inPhase('Not enough disk space');
+    for (const pod of ['db-1', 'db-2', 'db-3']) crash(cluster.find('Pod', pod));
+    cluster.logs['db-'] = '{"level":"info","msg":"Detected low-disk space condition"}';
+    expect(await firstLines(cluster, 'db')).toMatch(`its volume is full ${step('postgresvolumefilling')}`);
+  });
+
+  describe('an operator in another namespace', () => {
+    function unreached(): FakeCluster {
+      const cluster = inPhase('Instance Status Extraction Error: HTTP communication issue');
+      const spec: Fields = { template: { metadata: { labels: { 'app.kubernetes.io/name': 'cloudnative-pg' } } } };
+      cluster.objects.push(
+        stored('apps/v1/Deployment', 'cnpg-controller-manager', { metadata: { namespace: 'dba' }, spec }),
+      );
+      for (const pod of ['db-2', 'db-3']) cluster.remove('Pod', pod);
+      return cluster;
+    }
+
+    test('is the first cause', async () => {
+      expect(await firstLines(unreached(), 'db')).toMatch(
+        /^down: the NetworkPolicy db admits cloudnative-pg from cnpg-system, but it runs in dba -> write namespaceName: 'dba'/,
+      );
+    });
+
+    test('is suspected by a user who sees only one namespace', async () => {
+      const cluster = unreached();
+      cluster.failures = [[/v1\/deployments$/, 'forbidden']];
+      expect((await entryOf(cluster, 'db')).cause.next).toContain('namespaceName');
+    });
+  });
+});
