@@ -1,11 +1,11 @@
 // Runs a schedule while a client writes, and checks three properties:
 // 1. No acknowledged write is lost, except as the declared guarantees permit.
 // 2. When the faults have ended, writes continue and all members return without a person.
-// 3. `status --deep` says healthy before and after the faults, and not while they have blocked writes for a minute.
+// 3. `status` says healthy before and after the faults, and not while they have blocked writes for a minute.
 import { setTimeout as sleep } from 'timers/promises';
 import { FAULTS, Victim } from './faults';
 import { formatSchedule, Schedule, Step } from './schedule';
-import { BlockedWritesWatch, deepStatus, reportedHealthy } from './status';
+import { askStatus, BlockedWritesWatch, reportedHealthy } from './status';
 import { Installation, Member, Target, Writes } from './target';
 import { LocalCluster } from '../harness/cluster/cluster';
 import { removeDisks, useDisks } from '../harness/cluster/disks';
@@ -32,8 +32,8 @@ export class Stage {
   public readonly installation: Installation;
 
   public constructor(
-    private readonly cluster: LocalCluster,
-    private readonly target: Target,
+    protected readonly cluster: LocalCluster,
+    protected readonly target: Target,
   ) {
     this.installation = target.open(cluster);
   }
@@ -61,17 +61,17 @@ export class Stage {
 
   private async measure(schedule: Schedule): Promise<Figures> {
     const { namespace, recoverySeconds, unseenByStatus = [] } = this.target;
-    const askStatus = () => deepStatus(this.cluster, namespace);
-    await reportedHealthy(askStatus, 'before the faults', recoverySeconds);
+    const ask = () => askStatus(this.cluster, namespace);
+    await reportedHealthy(ask, 'before the faults', recoverySeconds);
     const writes = await this.installation.write();
     const members = await this.installation.members();
-    const watch = new BlockedWritesWatch(writes, askStatus);
+    const watch = new BlockedWritesWatch(writes, ask);
     const course = await this.endure(schedule, members, writes, watch).finally(() => watch.stop());
     const figures = await writes.judge();
-    await reportedHealthy(askStatus, 'after the faults', recoverySeconds);
+    await reportedHealthy(ask, 'after the faults', recoverySeconds);
     const isUnseen = schedule.steps.some(({ fault }) => unseenByStatus.includes(fault));
     const wrong = watch.answers.filter(({ state }) => state === 'healthy').length;
-    expected(wrong === 0 || isUnseen, 'status --deep said healthy while writes were blocked');
+    expected(wrong === 0 || isUnseen, 'status said healthy while writes were blocked');
     // otherwise the writes were only slow
     const blockedToEnd = course.blockedToEnd === 1 && figures.longestGap! >= LAST_SECONDS;
     return {

@@ -90,7 +90,7 @@ async function fillDisk(victim: Victim): Promise<EndFault> {
   return () => stop().finally(() => disk.free());
 }
 
-async function findDisk({ cluster, namespace, member }: Victim): Promise<Disk> {
+export async function findDisk({ cluster, namespace, member }: Victim): Promise<Disk> {
   const claim = member.claim && (await cluster.api.get('v1', 'PersistentVolumeClaim', member.claim, namespace));
   if (!claim) {
     throw new Error(`${member.pod} has no claim. Add the faults of disks to \`without\` of the role ${member.role}.`);

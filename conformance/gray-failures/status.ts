@@ -1,7 +1,8 @@
-// Compares `cdk8s-data status --deep` with the writes of a client.
+// Compares `cdk8s-data status` with the writes of a client.
 import { setTimeout as sleep } from 'timers/promises';
 import { Writes } from './target';
-import { Access, status } from '../harness/commands';
+import { run } from '../../src/cli/status/cli';
+import { Access, hostOf } from '../harness/commands';
 import { Broken } from '../harness/guarantees/broken';
 import { poll } from '../harness/poll';
 
@@ -10,22 +11,32 @@ const BLOCKED_SECONDS = 50;
 /** Writes that continue within this time after the answer may have been possible during it. */
 const RESUMED_SECONDS = 5;
 
-/** The state of the only data system in a namespace. */
+/** Longer than a crash puts a system at risk. */
+const AFTER_CRASHES_MILLISECONDS = 11 * 60_000;
+
+/** The state of the only data system in a namespace, or `leftovers`. */
 export interface Reported {
   readonly state: string;
   readonly problems: string;
+  /** With its next step after `->`. */
+  readonly firstProblem: string;
 }
 
-export async function deepStatus(access: Access, namespace: string): Promise<Reported> {
-  const { entries } = JSON.parse((await status(access, '--namespace', namespace, '--deep', '--json')).out);
-  const { state, wasAsked, problems } = entries.find(({ type }: { type: string }) => type === 'system');
-  if (state === 'healthy' && !wasAsked) {
-    throw new Error('status --deep did not ask the servers');
+/** Unless it `seesCrashes`, the command's clock is ahead, so that an earlier crash hides no wrong `healthy`. */
+export async function askStatus(access: Access, namespace: string, seesCrashes = false): Promise<Reported> {
+  const host = { ...hostOf(access), now: () => Date.now() + (seesCrashes ? 0 : AFTER_CRASHES_MILLISECONDS) };
+  const { entries, leftovers } = JSON.parse((await run(['--namespace', namespace, '--json'], host)).out);
+  const system = entries.find(({ type }: { type: string }) => type === 'system');
+  if (!system) {
+    return { state: 'leftovers', problems: 'leftovers', firstProblem: `leftovers -> run ${leftovers[0]?.cleanUp}` };
   }
-  const sentences = problems.map(({ subjects, text }: { subjects: string[]; text: string }) =>
-    [...subjects, text].join(' '),
-  );
-  return { state, problems: sentences.join('; ') };
+  const { state, wasAsked, problems, cause } = system;
+  if (state === 'healthy' && !wasAsked) {
+    throw new Error('status did not ask the servers');
+  }
+  const sentence = ({ subjects, text }: { subjects: string[]; text: string }) => [...subjects, text].join(' ');
+  const firstProblem = cause ? `${sentence(cause)} -> ${cause.next}` : '';
+  return { state, problems: problems.map(sentence).join('; '), firstProblem };
 }
 
 /** Members rejoin a moment after their pods are Ready, so the answer may take a while. */
@@ -36,7 +47,7 @@ export async function reportedHealthy(ask: () => Promise<Reported>, when: string
       throw new Error(`${state}: ${problems}`);
     }
   };
-  await poll(`status --deep says healthy ${when}`, attempt, {
+  await poll(`status says healthy ${when}`, attempt, {
     seconds,
     pauseMs: 5000,
     explain: async (message) => new Broken(message),

@@ -8,11 +8,6 @@ import { CASSANDRA } from '../images/cassandra/recipe';
 import { BACKUP_PLUGIN, CLOUDNATIVE_PG, PGBOUNCER } from '../images/cloudnative-pg/recipe';
 import { POSTGRESQL } from '../images/postgresql/recipe';
 import { HAPROXY, VALKEY_9 } from '../images/valkey/recipe';
-import { CASSANDRA_TARGET } from '../systems/cassandra/gray-failures';
-import { KAFKA_TARGET } from '../systems/kafka/gray-failures';
-import { CLOUDNATIVE_PG_TARGET } from '../systems/postgresql/cloudnative-pg/gray-failures';
-import { POSTGRESQL_TARGET } from '../systems/postgresql/gray-failures';
-import { VALKEY_TARGET } from '../systems/valkey/gray-failures';
 
 const targetSuite = suiteFactory({
   group: 'gray-failures',
@@ -21,20 +16,25 @@ const targetSuite = suiteFactory({
   powerOverNodes: true,
 });
 
-function suite(target: Target, needs: Partial<Suite>): Suite {
-  const systems = target === CLOUDNATIVE_PG_TARGET ? [target, POSTGRESQL_TARGET] : [target];
-  return targetSuite(target.name, target.system, {
+const NEEDS: Readonly<Record<string, Partial<Suite>>> = {
+  'kafka': { kafka: true },
+  'postgresql': { images: [POSTGRESQL] },
+  'cloudnative-pg': { images: [POSTGRESQL, ...CLOUDNATIVE_PG, PGBOUNCER, ...BACKUP_PLUGIN] },
+  'valkey': { images: [VALKEY_9, HAPROXY, BASH] },
+  'cassandra': { images: [CASSANDRA, BASH] },
+};
+
+/** Returns what a suite needs that runs `status` on a target. */
+export function needsOfTarget(target: Target): Partial<Suite> {
+  const systems = target.name === 'cloudnative-pg' ? [target.name, 'postgresql'] : [target.name];
+  return {
     declared: () => target.declared(),
     commands: ['status'],
-    absentSystems: TARGETS.filter((other) => !systems.includes(other)).map(({ name }) => name),
-    ...needs,
-  });
+    absentSystems: Object.keys(NEEDS).filter((name) => !systems.includes(name)),
+    ...NEEDS[target.name],
+  };
 }
 
-export const GRAY_FAILURE_SUITES: readonly Suite[] = [
-  suite(KAFKA_TARGET, { kafka: true }),
-  suite(POSTGRESQL_TARGET, { images: [POSTGRESQL] }),
-  suite(CLOUDNATIVE_PG_TARGET, { images: [POSTGRESQL, ...CLOUDNATIVE_PG, PGBOUNCER, ...BACKUP_PLUGIN] }),
-  suite(VALKEY_TARGET, { images: [VALKEY_9, HAPROXY, BASH] }),
-  suite(CASSANDRA_TARGET, { images: [CASSANDRA, BASH] }),
-];
+export const GRAY_FAILURE_SUITES: readonly Suite[] = TARGETS.map((target) =>
+  targetSuite(target.name, target.system, needsOfTarget(target)),
+);

@@ -83,7 +83,7 @@ export interface Target {
   /** The kept schedules that get a row in the first table of the proof, with its text. */
   readonly events?: Readonly<Record<string, string>>;
   readonly exceptions: readonly Exception[];
-  /** The faults that block clients while the servers work, so that `status --deep` may say healthy. */
+  /** The faults that block clients while the servers work, so that `status` may say healthy. */
   readonly unseenByStatus?: readonly FaultName[];
   /** The time limit for the recovery after the last fault has ended. It must also hold on a busy machine. */
   readonly recoverySeconds: number;

@@ -91,7 +91,7 @@ function firstPage(proof: Proof): string {
     `Kubernetes marked a node as lost after ${NODE_GRACE_SECONDS} s instead of 40 or 50 s, so a pause that waits for this is longer in a cluster with the defaults.`,
     'A pause "until the fault ended" was ended by no failover or restart, so such a fault may need a person if it stays. "Needs a person" means that the system',
     'had not recovered after the fault, and that the runbook of an alert cured it. In `gray-failures-*`, a fault that blocks writes lasts until',
-    '`status --deep` has answered, which can be longer than its row says.',
+    '`status` has answered, which can be longer than its row says.',
     'See also [what was not tested](#not-tested).',
     '',
     '## All experiments',

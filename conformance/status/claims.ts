@@ -1,4 +1,5 @@
 // The claims of the experiments with `preflight` and `status`.
+import { ACCIDENT_TARGETS } from './accidents/targets';
 import { Claim, claim } from '../harness/claim';
 
 const proves = claim('status');
@@ -17,7 +18,7 @@ export const STATUS_CLAIMS: readonly Claim[] = [
     [],
     'a user who may only read one namespace gets its state, and `unknown` for what is forbidden',
   ),
-  proves('draining', USABLE, [], 'a proxy of Valkey is frozen; `--deep --draining` refuses the node of another member'),
+  proves('draining', USABLE, [], 'a proxy of Valkey is frozen; `--draining` refuses the node of another member'),
   proves('deleted-claim', NAMED, [], 'the claim of a running server is deleted'),
   proves('kept-volume', USABLE, [], 'the documented commands give that server its volume back'),
   proves('zones', BOTH, [], 'the program names zones without nodes'),
@@ -37,4 +38,9 @@ export const STATUS_CLAIMS: readonly Claim[] = [
   showsEvidence('lock', NAMED, [], 'a writer waits behind a migration, which waits for a reader'),
   showsEvidence('lock-operator', NAMED, [], 'the same on CloudNativePG'),
   showsEvidence('synchronization', NAMED, [], 'the writes during each full synchronization overflow a small buffer'),
+  ...ACCIDENT_TARGETS.flatMap(({ name, accidents }) =>
+    Object.entries(accidents).map(([accident, { event }]) =>
+      claim(`status-accidents-${name}`)(accident, NAMED, [], event),
+    ),
+  ),
 ];

@@ -1,6 +1,6 @@
 // Uses both commands on a program without a mistake.
 import { declare, POSTGRES, VALKEY } from './declaration';
-import { StatusWorld } from './world';
+import { addReader, StatusWorld } from './world';
 import { ZONES } from '../harness/cluster/zones';
 import { preflight, status } from '../harness/commands';
 import { documentedCommands, runCommands } from '../harness/documented';
@@ -29,7 +29,7 @@ export async function install(world: StatusWorld): Promise<Figures> {
   process.stdout.write(await world.preflightFinds(objects, {}));
   await world.apply(...objects);
   const reportedHealthy = await seconds(() => world.healthy());
-  const out = await world.healthy('--deep');
+  const out = await world.healthy();
   process.stdout.write(out);
   printed(
     out,
@@ -58,23 +58,15 @@ export async function connectFromLaptop(world: StatusWorld): Promise<Figures> {
   return { clients: LAPTOP_COMMANDS.length };
 }
 
-/** The user may read one namespace, but neither its Secrets nor the nodes, and may run nothing in pods. */
 export async function readAsTeamMember(world: StatusWorld): Promise<Figures> {
   const { cluster, namespace } = world;
-  const rbac = { apiVersion: 'rbac.authorization.k8s.io/v1', metadata: { name: 'reader', namespace } };
-  const resources = ['pods', 'pods/log', 'services', 'configmaps', 'persistentvolumeclaims', 'events'];
-  const rules = [
-    { apiGroups: [''], resources, verbs: ['get', 'list'] },
-    { apiGroups: ['apps', 'batch', 'policy', 'cert-manager.io'], resources: ['*'], verbs: ['list'] },
-  ];
-  const roleRef = { apiGroup: 'rbac.authorization.k8s.io', kind: 'Role', name: 'reader' };
-  await world.apply(
-    { ...rbac, kind: 'Role', rules },
-    { ...rbac, kind: 'RoleBinding', roleRef, subjects: [{ kind: 'User', name: 'reader' }] },
-  );
-  const reader = { kubectl: cluster.kubectl, admin: cluster.pki.kubeconfig('status-reader', '/CN=reader') };
+  const reader = await addReader(cluster, namespace);
   const asReader = async (...words: string[]) => (await status(reader, ...words)).out;
-  printed(await asReader('-n', namespace), /^not read \(forbidden\): nodes/m, /^healthy: 2 data systems/m);
+  printed(
+    await asReader('-n', namespace),
+    /^not read \(forbidden\): nodes/m,
+    /^healthy: 2 data systems.* were not asked$/m,
+  );
   printed(await asReader('-n', namespace, '--deep'), /^db .* unknown /m, /could not be asked: forbidden/);
   printed(await asReader('-n', 'kube-system'), /^unknown, because pods/m);
   const out = await world.preflightFinds(declare(namespace), { permissions: /you may not create and patch/ }, reader);
@@ -86,19 +78,14 @@ export async function readAsTeamMember(world: StatusWorld): Promise<Figures> {
 export async function drainBesideFrozenMember(world: StatusWorld): Promise<Figures> {
   const { cluster, namespace } = world;
   const pods = await Promise.all([0, 1].map((i) => cluster.api.get('v1', 'Pod', `${VALKEY}-server-${i}`, namespace)));
-  const valkeyOn = async (node: string, ...words: string[]) =>
-    (await world.status('--draining', node, ...words)).out.replace(/^db .*\n( .*\n)*/m, '');
+  const valkeyOn = async (node: string) =>
+    (await world.status('--draining', node)).out.replace(/^db .*\n( .*\n)*/m, '');
   const node = pods[1]!.spec.nodeName;
-  printed(await valkeyOn(node, '--deep'), new RegExp(`${node} can be drained`));
+  printed(await valkeyOn(node), new RegExp(`${node} can be drained`));
   cluster.signalContainer(pods[0]!, 'proxy', 'SIGSTOP');
   try {
     const named = await seconds(async () =>
-      printed(
-        await valkeyOn(node, '--deep'),
-        new RegExp(`${node} must not be drained`),
-        /at risk/,
-        /sessions-server-0 /,
-      ),
+      printed(await valkeyOn(node), new RegExp(`${node} must not be drained`), /at risk/, /sessions-server-0 /),
     );
     return { named };
   } finally {
@@ -112,7 +99,7 @@ export async function keepVolume(world: StatusWorld): Promise<Figures> {
   const mended = await seconds(async () => {
     await runCommands(world.cluster, KEEP_VOLUME_COMMANDS, { env });
     await world.apply(...declare(world.namespace, { zones: ZONES }));
-    await world.healthy(POSTGRES, '--deep');
+    await world.healthy(POSTGRES);
   });
   return { mended };
 }

@@ -1,15 +1,25 @@
 // The suites of the commands that read a cluster.
+import { ACCIDENT_TARGETS } from './accidents/targets';
 import { declare } from './declaration';
 import { declarePostgres, declareValkey } from './evidence/declaration';
 import { KEEP_VOLUME_COMMANDS, LAPTOP_COMMANDS } from './healthy';
+import { needsOfTarget } from '../gray-failures/suites';
 import { ZONES } from '../harness/cluster/zones';
 import { installDatabases } from '../harness/local-servers';
 import { Suite } from '../harness/suite';
+import { suiteFactory } from '../harness/suite-group';
 import { BASH } from '../images/bash/recipe';
 import { BACKUP_PLUGIN, CLOUDNATIVE_PG } from '../images/cloudnative-pg/recipe';
 import { POSTGRESQL } from '../images/postgresql/recipe';
 import { RCLONE } from '../images/rclone/recipe';
 import { HAPROXY, VALKEY } from '../images/valkey/recipe';
+
+const accidentSuite = suiteFactory({
+  group: 'status-accidents',
+  file: (system) => `status/accidents/tests/${system}.test.ts`,
+  about: (subject) => `${subject}: status names the cause of ordinary accidents, and never contradicts a client`,
+  powerOverNodes: true,
+});
 
 export const STATUS_SUITES: readonly Suite[] = [
   {
@@ -50,4 +60,7 @@ export const STATUS_SUITES: readonly Suite[] = [
     nodes: true,
     long: true,
   },
+  ...ACCIDENT_TARGETS.map((target) =>
+    accidentSuite(target.name, target.system, { ...needsOfTarget(target), commands: ['preflight', 'status'] }),
+  ),
 ];

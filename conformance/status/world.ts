@@ -73,3 +73,20 @@ export class StatusWorld {
     return out;
   }
 }
+
+/** Adds a user who may read one namespace, but neither its Secrets nor the nodes, and may run nothing in pods. */
+export async function addReader(cluster: LocalCluster, namespace: string): Promise<Access> {
+  const rbac = { apiVersion: 'rbac.authorization.k8s.io/v1', metadata: { name: 'reader', namespace } };
+  const resources = ['pods', 'pods/log', 'services', 'configmaps', 'persistentvolumeclaims', 'events'];
+  const apiGroups = ['apps', 'batch', 'policy', 'cert-manager.io', 'postgresql.cnpg.io'];
+  const rules = [
+    { apiGroups: [''], resources, verbs: ['get', 'list'] },
+    { apiGroups, resources: ['*'], verbs: ['list'] },
+  ];
+  const roleRef = { apiGroup: 'rbac.authorization.k8s.io', kind: 'Role', name: 'reader' };
+  await cluster.api.applyAll([
+    { ...rbac, kind: 'Role', rules },
+    { ...rbac, kind: 'RoleBinding', roleRef, subjects: [{ kind: 'User', name: 'reader' }] },
+  ]);
+  return { kubectl: cluster.kubectl, admin: cluster.pki.kubeconfig(`reader-${namespace}`, '/CN=reader') };
+}

@@ -6,7 +6,7 @@ import { PATIENCE_SECONDS } from './writers';
 
 const VALKEY: Names = { 'events-broker': 'sessions-server' };
 const CLAIM = 'PersistentVolumeClaim';
-const HEALTHY = 'npx cdk8s-data status -n shop --deep --wait 10m';
+const HEALTHY = 'npx cdk8s-data status -n shop --wait 10m';
 
 export async function scaleOut(world: TaskWorld) {
   await world.prepare();
@@ -52,14 +52,15 @@ async function expandRequestedClaims({ api, namespace }: TaskWorld, storage: str
   }
 }
 
+/** The new size must fit on the machine's disk, or `status` finds the volumes filling. */
 export async function resizeVolumes(world: TaskWorld) {
   const before = await world.serverIds('sessions');
-  await expect(world.apply(sized(3, 200))).rejects.toThrow('Forbidden');
+  await expect(world.apply(sized(3, 2))).rejects.toThrow('Forbidden');
   await Promise.all([
-    world.run(RESIZE.grow, { ...VALKEY, orders: world.namespace }),
-    expandRequestedClaims(world, '200Gi'),
+    world.run(RESIZE.grow, { ...VALKEY, 'orders': world.namespace, '200Gi': '2Gi' }),
+    expandRequestedClaims(world, '2Gi'),
   ]);
-  await world.apply(sized(3, 200));
+  await world.apply(sized(3, 2));
   await world.run(HEALTHY);
   expect(await world.serverIds('sessions')).toEqual(before);
   return world.writers.checkKept('valkey');

@@ -73,7 +73,7 @@ export class Disk {
     return new Disk(folder);
   }
 
-  private constructor(private readonly folder: string) {}
+  private constructor(public readonly folder: string) {}
 
   /** Blocks all writes. A process that waits for one can't be killed. */
   public async freeze(): Promise<void> {
@@ -93,6 +93,13 @@ export class Disk {
         throw error;
       }
     });
+  }
+
+  /** Allocates blocks until this share of the disk is used. */
+  public async fillUpTo(share: number): Promise<void> {
+    const { blocks, bavail, bsize } = await fs.promises.statfs(this.folder);
+    const bytes = Math.floor(bavail - (1 - share) * blocks) * bsize;
+    await run('fallocate', ['--length', String(bytes), path.join(this.folder, FILLER)]);
   }
 
   public async free(): Promise<void> {

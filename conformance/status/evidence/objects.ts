@@ -15,7 +15,7 @@ export async function deleteObjects(world: EvidenceWorld): Promise<Figures> {
   await world.install(objects);
   await world.kubectl('delete statefulset db-server');
   const lacksServer = [/^db +PostgreSQL +down/m, /the StatefulSet db-server does not exist/];
-  const { named } = await world.failsWith(['--deep'], ...lacksServer);
+  const { named } = await world.failsWith([], ...lacksServer);
   await world.failsWith([POSTGRES, '--wait', '1s'], ...lacksServer);
   await world.install(objects);
   await world.kubectl('delete service/db-rw configmap/db-server certificate/db-server serviceaccount/db-server');

@@ -28,7 +28,7 @@ export async function killBackendForMemory(world: EvidenceWorld): Promise<Figure
   await world.install(declarePostgres(namespace));
   await world.bash(...POSTGRES_SERVER, `psql -c "SELECT length(repeat('x', ${2 * LIMIT_MEBIBYTES} * 1024 * 1024))"`);
   const { named } = await world.failsWith(
-    ['--deep'],
+    [],
     /^db .* at risk +1 of 1 Ready/m,
     /db-server-0 (has lost \d+ process(es)? for lack of memory|was killed for memory)/,
   );
@@ -54,14 +54,14 @@ async function waitForLock(world: EvidenceWorld, server: readonly [string, strin
   const migration = await waitsFor('migration', 'relation');
   sessions.push(psql('shop', 'INSERT INTO items VALUES (1)'));
   const { out, named } = await world.failsWith(
-    ['--deep'],
+    [],
     new RegExp(`has 2 sessions that wait for a lock, .*pid ${holder} \\(report, .* holds it`),
     new RegExp(`behind pid ${migration} \\(migration, .*ALTER`),
   );
   await psql('test', /SELECT pg_terminate_backend\(\d+\)/.exec(out)![0]);
   await Promise.all(sessions);
   expected((await psql('test', 'SELECT count(*) FROM items')).trim() === '1', 'the writer has not written');
-  return { named, mended: await seconds(() => world.healthy('--deep')) };
+  return { named, mended: await seconds(() => world.healthy()) };
 }
 
 export async function waitForLockOnBuiltIn(world: EvidenceWorld): Promise<Figures> {
@@ -99,8 +99,7 @@ export async function repeatSynchronization(world: EvidenceWorld): Promise<Figur
     /-> raise resources\.memory/,
   ];
   const { named } = await world.failsWith([], ...patterns);
-  await world.failsWith(['--deep'], ...patterns);
   await onPrimary(`touch /tmp/stop; ${VALKEY_CLI} config set rdb-key-save-delay 0`);
   await writer;
-  return { named, mended: await seconds(() => world.healthy('--deep')) };
+  return { named, mended: await seconds(() => world.healthy()) };
 }

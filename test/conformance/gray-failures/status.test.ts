@@ -10,7 +10,7 @@ async function answersFor(state: string, ...goesOn: boolean[]): Promise<Reported
       if (goesOn.shift() === false) throw new Error('blocked');
     },
   };
-  const watch = new BlockedWritesWatch(writes, async () => ({ state, problems: '' }), 0);
+  const watch = new BlockedWritesWatch(writes, async () => ({ state, problems: '', firstProblem: '' }), 0);
   await finished;
   await watch.stop();
   return watch.answers;

@@ -39,7 +39,7 @@ async function canConnect(world: StrimziWorld, client: Client, port: number): Pr
 }
 
 async function expectHealthy({ cluster }: StrimziWorld): Promise<void> {
-  const { exitCode, out, err } = await status(cluster, '-n', NAMESPACE, '--deep');
+  const { exitCode, out, err } = await status(cluster, '-n', NAMESPACE);
   expected(exitCode === 0 && /events +Kafka.* healthy/.test(out), `status: ${out}${err}`);
 }
 

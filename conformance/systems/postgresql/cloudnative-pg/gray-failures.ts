@@ -33,7 +33,7 @@ export class OperatedCluster implements Installation {
       group: 'instances',
       claim: name,
     }));
-    const poolers = await this.world.poolers();
+    const poolers = this.world.declaration.pooled ? await this.world.poolers() : [];
     return [...instances, ...poolers.map(({ metadata }) => ({ pod: metadata.name, role: 'pooler', group: 'poolers' }))];
   }
 
