@@ -7,6 +7,8 @@ import { UsageReader } from './cost/pods';
 import { SystemProfile } from './decide/profile';
 import { OperatorDefinition, SystemDefinition } from './model/definition';
 import { Procedure, SystemSteps } from './model/procedure';
+import { Inventory } from './model/read/inventory';
+import { SnapshotUse } from './model/snapshots';
 import { SettingsTable } from './settings/table';
 import { SystemFeatures } from './versions/feature';
 import { Software } from './versions/software';
@@ -68,6 +70,8 @@ export interface ResourceSupport {
   readonly secretSuffixes?: readonly string[];
   /** The suffixes of the NetworkPolicies that this library writes for its pods. */
   readonly policySuffixes?: readonly string[];
+  /** Returns the volume snapshots that it takes or starts from. */
+  readonly readSnapshotUse?: (object: KubeObject, inventory: Inventory) => SnapshotUse;
 }
 
 /**

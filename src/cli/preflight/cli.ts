@@ -8,6 +8,7 @@ import { checkPodSecurity } from './pod-security';
 import { checkQuotas } from './quotas';
 import { checkIssuers, checkSecrets } from './references';
 import { ManifestRequirements, readRequirements } from './requirements';
+import { checkSnapshots } from './snapshots';
 import { checkStorage } from './storage';
 import { checkZones } from './zones';
 import { formatCount } from '../../core/guarantees/words';
@@ -120,6 +121,7 @@ const CHECKS: Readonly<Record<string, PreflightCheck>> = {
   'namespaces': checkNamespaces,
   'permissions': checkPermissions,
   'storage': checkStorage,
+  'snapshots': checkSnapshots,
   'zones': checkZones,
   'nodes': checkNodes,
   'quotas': checkQuotas,

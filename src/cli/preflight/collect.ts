@@ -6,7 +6,9 @@
 import { Permission, permissionKey, requiredPermissions } from './access';
 import { ObjectsRead, ClusterFacts, NamespaceFacts, PreflightFacts } from './finding';
 import { ManifestRequirements } from './requirements';
+import { snapshotUses } from './snapshots';
 import { KubeObject, objectNameOf } from '../../core/manifests/kube-object';
+import { SNAPSHOT_GROUP } from '../../support/model/snapshots';
 import { isNotFound, Kubectl, KubectlResult } from '../cluster/kubectl';
 import * as lists from '../cluster/lists';
 import {
@@ -24,6 +26,18 @@ const CLUSTER_ISSUERS: ApiResource = {
   ...ISSUERS,
   kind: 'ClusterIssuer',
   plural: 'clusterissuers',
+  isNamespaced: false,
+};
+const SNAPSHOTS: ApiResource = {
+  apiVersion: `${SNAPSHOT_GROUP}/v1`,
+  kind: 'VolumeSnapshot',
+  plural: 'volumesnapshots',
+  isNamespaced: true,
+};
+const SNAPSHOT_CLASSES: ApiResource = {
+  ...SNAPSHOTS,
+  kind: 'VolumeSnapshotClass',
+  plural: 'volumesnapshotclasses',
   isNamespaced: false,
 };
 
@@ -61,12 +75,17 @@ export async function readPreflightFacts(
     cluster.versionsByGroup.get(groupOfVersion(apiVersion))?.includes(apiVersion) === true;
   const listIfServed = (resource: ApiResource, namespace?: string) =>
     isServed(resource.apiVersion) ? listObjects(kubectl, resource, { namespace }) : Promise.resolve({ value: [] });
+  const usesSnapshots = snapshotUses(requirements).length > 0;
+  const listIfUsed: typeof listIfServed = async (...list) => (usesSnapshots ? listIfServed(...list) : { value: [] });
   const versions = [...new Set(requirements.inventory.objects.map(({ apiVersion }) => apiVersion))].filter(isServed);
-  const [resources, namespaces, pods, clusterIssuers] = await Promise.all([
+  const [resources, namespaces, pods, clusterIssuers, snapshotClasses] = await Promise.all([
     readByKey(versions, (apiVersion) => listApiResources(kubectl, apiVersion)),
-    readByKey(requirements.namespaces, (name) => readNamespaceFacts(kubectl, name, listIfServed(ISSUERS, name))),
+    readByKey(requirements.namespaces, (name) =>
+      readNamespaceFacts(kubectl, name, listIfServed(ISSUERS, name), listIfUsed(SNAPSHOTS, name)),
+    ),
     listObjects(kubectl, lists.PODS, { fieldSelector: 'status.phase!=Succeeded,status.phase!=Failed' }),
     listIfServed(CLUSTER_ISSUERS),
+    listIfUsed(SNAPSHOT_CLASSES),
   ]);
   const grantedPermissions = await reviewPermissions(kubectl, requiredPermissions(requirements, resources));
   return {
@@ -75,6 +94,7 @@ export async function readPreflightFacts(
     namespaces,
     pods,
     clusterIssuers,
+    snapshotClasses,
     grantedPermissions,
   };
 }
@@ -90,6 +110,7 @@ async function readNamespaceFacts(
   kubectl: Kubectl,
   namespace: string,
   issuers: Promise<ObjectsRead>,
+  snapshots: Promise<ObjectsRead>,
 ): Promise<NamespaceFacts> {
   const [object, quotas, limitRanges, pods, claims, jobs, secrets] = await Promise.all([
     kubectl.get(`/api/v1/namespaces/${encodeURIComponent(namespace)}`),
@@ -108,6 +129,7 @@ async function readNamespaceFacts(
     claims,
     jobs,
     issuers: await issuers,
+    snapshots: await snapshots,
     secretNames: 'value' in secrets ? { value: secrets.value.map((secret) => objectNameOf(secret).name) } : secrets,
   };
 }

@@ -32,6 +32,8 @@ export interface NamespaceFacts {
   readonly claims: ObjectsRead;
   readonly jobs: ObjectsRead;
   readonly issuers: ObjectsRead;
+  /** Empty unless the manifests use snapshots. */
+  readonly snapshots: ObjectsRead;
   readonly secretNames: KubectlResult<string[]>;
 }
 
@@ -41,6 +43,8 @@ export interface PreflightFacts extends ClusterFacts {
   readonly namespaces: ReadonlyMap<string, NamespaceFacts>;
   readonly pods: ObjectsRead;
   readonly clusterIssuers: ObjectsRead;
+  /** Empty unless the manifests use snapshots. */
+  readonly snapshotClasses: ObjectsRead;
   /** The keys of the permissions that the user has, of those that the manifests need. */
   readonly grantedPermissions: KubectlResult<ReadonlySet<string>>;
 }

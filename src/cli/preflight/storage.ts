@@ -49,14 +49,18 @@ interface DriverProblem {
   readonly isAutoMode: boolean;
 }
 
+export function driverOf(storageClass: KubeObject): string {
+  const provisioner = String(storageClass.provisioner);
+  return Object.hasOwn(CSI_MIGRATION_DRIVERS, provisioner) ? CSI_MIGRATION_DRIVERS[provisioner] : provisioner;
+}
+
 /** Returns why the PVCs of a class would stay Pending. `declaredDrivers`: the CSIDrivers in the manifests. */
 export function findDriverProblem(
   storageClass: KubeObject,
   cluster: ClusterFacts,
   declaredDrivers: readonly KubeObject[] = [],
 ): DriverProblem | undefined {
-  const provisioner = String(storageClass.provisioner);
-  const driver = Object.hasOwn(CSI_MIGRATION_DRIVERS, provisioner) ? CSI_MIGRATION_DRIVERS[provisioner] : provisioner;
+  const driver = driverOf(storageClass);
   const need = `the StorageClass ${objectNameOf(storageClass).name} needs the driver ${driver}`;
   if (driver === 'ebs.csi.aws.com' && autoModeShare(cluster) === 'all') {
     return { text: `${need}, which does not serve the nodes of EKS Auto Mode`, isAutoMode: true };
@@ -81,7 +85,7 @@ function claimsToProvision({ podSets, inventory }: ManifestRequirements): Claim[
 }
 
 /** Returns the classes of the manifests and of the cluster. An apply keeps the time at which a class was created. */
-function classesAfterApply({ inventory }: ManifestRequirements, stored: readonly KubeObject[]): KubeObject[] {
+export function classesAfterApply({ inventory }: ManifestRequirements, stored: readonly KubeObject[]): KubeObject[] {
   const byName = new Map(stored.map((one) => [objectNameOf(one).name, one]));
   for (const declared of inventory.ofKind('storage.k8s.io/StorageClass')) {
     const { name } = objectNameOf(declared);

@@ -2,7 +2,7 @@ import { CommonRequest, Declaration, Edit, GuaranteeName, PropEdits } from './de
 import { Fix, fix } from './fix';
 import { durableCheckpointIntervals } from './groups';
 import { Rule } from './rule';
-import { Delivery, Failure, GuaranteeFacts, WorkloadPlan, SitePlan } from '../plan';
+import { Delivery, Failure, fastestRestoreSeconds, GuaranteeFacts, WorkloadPlan, SitePlan } from '../plan';
 
 /* The edits of the props that several constructs have. */
 
@@ -78,7 +78,7 @@ const OBJECTIVES = [
   {
     name: 'recoveryTime',
     field: 'recoveryTimeSeconds',
-    provided: (plan: WorkloadPlan) => plan.backup?.restoresSeconds ?? 0,
+    provided: (plan: WorkloadPlan) => (plan.backup ? fastestRestoreSeconds(plan.backup) : 0),
   },
 ] as const;
 

@@ -25,6 +25,30 @@ export interface BackupPlan {
   readonly parallelWalUploads?: number;
   /** The regular trial restore. */
   readonly drill?: DrillPlan;
+  /** The regular snapshots of the volumes. */
+  readonly snapshots?: SnapshotPlan;
+}
+
+/** Regular snapshots of the volumes. A restore from one replays the log in the store of the backups. */
+export interface SnapshotPlan {
+  /**
+   * The VolumeSnapshotClass.
+   * @default - the default class of the volumes' driver
+   */
+  readonly className?: string;
+  /** When snapshots are taken: a schedule in the syntax of CronJobs. */
+  readonly schedule: string;
+  /** The number of days for which snapshots are kept. */
+  readonly keepDays: number;
+  /** The longest wait of a scheduled snapshot for a full backup, in seconds. */
+  readonly maxDelaySeconds: number;
+  /** The duration of a restore from the newest snapshot in seconds, if the volumes are full. */
+  readonly restoresSeconds: number;
+}
+
+/** Returns the duration of a restore from the store or from a snapshot, whichever is faster. */
+export function fastestRestoreSeconds({ restoresSeconds, snapshots }: BackupPlan): number {
+  return Math.min(restoresSeconds, snapshots?.restoresSeconds ?? Infinity);
 }
 
 /** A regular trial restore of the newest backup into a temporary server. A task runs it, also with an operator. */
@@ -55,4 +79,9 @@ export interface RestorePlan {
    * @default - the newest data
    */
   readonly before?: string;
+  /**
+   * The VolumeSnapshot that takes the place of the full backup.
+   * @default - all data comes from the store
+   */
+  readonly snapshot?: string;
 }

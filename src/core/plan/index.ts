@@ -1,6 +1,6 @@
 export type * from './admission';
 export type * from './after';
-export type * from './backup';
+export * from './backup';
 export type * from './certificate';
 export type * from './probe';
 export * from './claim';

@@ -103,6 +103,7 @@ export const FAMILIAR_NAMES: Readonly<Record<string, Readonly<Record<string, Fam
   CreatedVolumeOptions: MOUNTED,
   ExistingVolumeOptions: MOUNTED,
   PostgresBackupOptions: BACKUP,
+  PostgresSnapshotOptions: { retention: { prop: 'keep', example: 'Duration.days(14)' } },
   SparkJarOptions: SPARK,
   SparkPythonOptions: SPARK,
   ValkeyBackupOptions: BACKUP,

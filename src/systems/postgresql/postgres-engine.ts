@@ -2,6 +2,7 @@ import { backupTasks } from './backups/backup-tasks';
 import { backupPlan } from './backups/backups';
 import { drillTasks } from './backups/drill-tasks';
 import { checkChosenDatabases, withRestore } from './backups/restore';
+import { walEdits } from './backups/snapshots';
 import { EXTERNAL, serviceHostName, POOLER, PORT, PRIMARY, REPLICAS, SERVER, SUPERUSER, SYSTEM } from './identity';
 import { withExporter } from './monitoring/exporter';
 import { monitoring } from './monitoring/watching';
@@ -65,6 +66,7 @@ export class PostgresEngine implements LibraryEngine<PostgresOptions> {
     return [
       operatorEdits(request),
       poolerEdits(this.options),
+      walEdits(this.options),
       ...backupEdits(this.options),
       removalEdits(this.options, 'acceptsPlaintext', [Rule.SECURITY_ENCRYPTED]),
     ];
@@ -139,7 +141,7 @@ export class PostgresEngine implements LibraryEngine<PostgresOptions> {
 function commonPlan(request: PlanRequest, options: PostgresOptions): WorkloadPlan {
   const { version } = options;
   const backup = options.backup && backupPlan(request, options.backup);
-  const restore = options.restore && restorePlan(request, options.restore);
+  const restore = options.restore && { ...restorePlan(request, options.restore), snapshot: options.restore.snapshot };
   if (options.restore) checkChosenDatabases(request, options.restore);
   return {
     name: request.name,

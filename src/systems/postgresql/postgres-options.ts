@@ -19,6 +19,34 @@ export interface PostgresDrillOptions extends DrillOptions {
 }
 
 /**
+ * Regular snapshots of the primary's volumes, which are restored faster than a base backup. They need a CSI driver that
+ * takes snapshots. They stay when the cluster is deleted, but not when its namespace is.
+ */
+export interface PostgresSnapshotOptions {
+  /**
+   * The VolumeSnapshotClass.
+   * @default - the default class of each volume's driver
+   */
+  readonly className?: string;
+  /**
+   * When snapshots are taken: a schedule in the syntax of CronJobs, in UTC. A snapshot waits for a running base backup.
+   * @default - at 02:00 on each day
+   */
+  readonly schedule?: string;
+  /**
+   * How long snapshots are kept: whole days, fewer than in `backup.keep`, because a restore needs the WAL. The newest
+   * complete snapshot is always kept.
+   * @default - 7 days, or one less than `backup.keep` if that is shorter
+   */
+  readonly keep?: Duration;
+  /**
+   * The data that a new volume gets from a snapshot in one second. `recoveryTime` (RTO) is calculated with it.
+   * @default Size.mebibytes(100) - an assumption; replace it with the result of a restore
+   */
+  readonly speed?: Size;
+}
+
+/**
  * Regular backups. Without an operator they are dumps of all databases. With CloudNativePG they are copies of the files
  * together with the write-ahead log (WAL), which allows point-in-time recovery (PITR).
  */
@@ -50,6 +78,16 @@ export interface PostgresBackupOptions {
    */
   readonly parallelWalUploads?: number;
   /**
+   * The most WAL that the database writes in a day. `recoveryTime` (RTO) includes its replay. Only with an operator.
+   * @default - a restore replays as much WAL as the volume holds data
+   */
+  readonly walPerDay?: Size;
+  /**
+   * Volume snapshots in addition to the base backups. Only with CloudNativePG 1.30.2 or later, and not with `site`.
+   * @default - none
+   */
+  readonly snapshots?: PostgresSnapshotOptions;
+  /**
    * A regular trial restore of the newest backup.
    * @default - none
    */
@@ -70,6 +108,12 @@ export interface PostgresRestoreOptions {
    * @default - the newest data
    */
   readonly before?: string;
+  /**
+   * A VolumeSnapshot of that cluster's data in this namespace, which was completed earlier than `before`. It takes the
+   * place of the base backup. With `walStorage`, the snapshot `<name>-wal` is restored too. Only with an operator.
+   * @default - a base backup in the store
+   */
+  readonly snapshot?: string;
   /**
    * The databases to restore, for example if an object of another one can't be restored. The server refuses to start if
    * the backup lacks one. All roles are restored. Each other database of the backup gets a placeholder that allows no

@@ -27,19 +27,24 @@ interface DeclaredRestore {
   readonly before?: string;
 }
 
-const DAY = 24 * 3600;
+export const DAY = 24 * 3600;
 
 /** Returns the bytes that a backup or a restore processes in one second. */
 export function backupBytesPerSecond(path: string, { speed }: DeclaredBackup): number {
-  const bytes = (speed ?? Size.mebibytes(10)).toKibibytes() * 1024;
+  return resolveBytesPerSecond(path, 'backup', speed ?? Size.mebibytes(10));
+}
+
+/** Checks the `speed` in a prop, such as `backup`. */
+export function resolveBytesPerSecond(path: string, prop: string, speed: Size): number {
+  const bytes = speed.toKibibytes() * 1024;
   return bytes > 0
     ? bytes
     : refuse({
         path,
-        what: 'backup.speed',
+        what: `${prop}.speed`,
         got: '0',
         expected: 'the data of one second',
-        change: 'write backup: { speed: Size.mebibytes(50) }',
+        change: `write ${formatNested(prop, 'speed: Size.mebibytes(50)')}`,
       });
 }
 
@@ -59,7 +64,7 @@ export function fullCopyBackupPlan({ path, guarantees, storage }: PlanRequest, o
   return {
     store,
     schedule,
-    keepDays: resolveKeepDays(path, options.keep),
+    keepDays: resolveKeepDays(path, 'backup', options.keep ?? Duration.days(30)),
     // A copy does not start while the previous one runs.
     losesSeconds: Math.max(interval, copySeconds) + copySeconds,
     restoresSeconds: RESTORE_STARTUP_SECONDS + copySeconds,
@@ -104,16 +109,22 @@ function utcTimeRemedy(input: string): string {
     : "write the time in this form: restore: { before: '2026-12-25T10:00:00Z' }";
 }
 
-function resolveKeepDays(path: string, keep = Duration.days(30)): number {
+/** Checks the `keep` in a prop, such as `backup`. */
+export function resolveKeepDays(path: string, prop: string, keep: Duration): number {
   const days = keep.toSeconds({ integral: false }) / DAY;
   if (Number.isInteger(days) && days >= 1) return days;
   return refuse({
     path,
-    what: 'backup.keep',
+    what: `${prop}.keep`,
     got: `${days * DAY} s`,
     expected: 'whole days, at least one',
-    change: `write backup: { keep: Duration.days(${Math.max(1, Math.ceil(days))}) }`,
+    change: `write ${formatNested(prop, `keep: Duration.days(${Math.max(1, Math.ceil(days))})`)}`,
   });
+}
+
+/** Returns the code of a field within a prop: `backup: { snapshots: { field } }` for `backup.snapshots`. */
+function formatNested(prop: string, field: string): string {
+  return prop.split('.').reduceRight((inner, name) => `${name}: { ${inner} }`, field);
 }
 
 /**

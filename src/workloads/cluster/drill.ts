@@ -87,6 +87,8 @@ export function drillTask(
 ): TaskPlan {
   const { schedule, store, check, volume, deadlineSeconds } = backup!.drill!;
   const { recoveryPointSeconds, recoveryTimeSeconds } = guarantees;
+  // A drill restores from the store, which need not provide the RTO if snapshots do.
+  const storeSeconds = backup!.snapshots ? backup!.restoresSeconds : 0;
   const {
     restorePasses = 1,
     maxDataAgeSeconds = recoveryPointSeconds ?? backup!.losesSeconds + RESTORE_STARTUP_SECONDS,
@@ -126,7 +128,9 @@ export function drillTask(
       ROOM_BYTES: String(volume.bytes),
       OLDEST_SECONDS: String(maxDataAgeSeconds),
       ...(recoveryTimeSeconds !== undefined && {
-        LONGEST_SECONDS: String(Math.floor((recoveryTimeSeconds - RESTORE_STARTUP_SECONDS) / restorePasses)),
+        LONGEST_SECONDS: String(
+          Math.floor((Math.max(recoveryTimeSeconds, storeSeconds) - RESTORE_STARTUP_SECONDS) / restorePasses),
+        ),
       }),
     },
     files: [],

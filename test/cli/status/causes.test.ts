@@ -221,6 +221,9 @@ test('on CloudNativePG, the archive decides the RPO', async () => {
   const cluster = clusterWith(CLOUDNATIVE_PG);
   const backup = { spec: { cluster: { name: 'db' } }, status: { phase: 'completed', startedAt: hoursAgo(20) } };
   cluster.objects.push(stored('postgresql.cnpg.io/v1/Backup', 'db-1', backup, cluster.find('ScheduledBackup', 'db')));
+  // A later snapshot is no base backup.
+  const snapshot = { spec: { ...backup.spec, method: 'volumeSnapshot' }, status: { phase: 'completed' } };
+  cluster.objects.push(stored('postgresql.cnpg.io/v1/Backup', 'db-snapshots-1', snapshot));
   expect(await entryOf(cluster, 'db')).toMatchObject({
     state: 'healthy',
     summary: expect.stringContaining('backup 20 h ago'),

@@ -1,4 +1,5 @@
 import { each, RuleDefinition } from './rule-definition';
+import { fastestRestoreSeconds } from '../../plan';
 import { allOf } from '../fix';
 import { durableCheckpointIntervals } from '../groups';
 import { suggestCheckpointEvery, suggestState, USUAL_CHECKPOINT_SECONDS } from '../words';
@@ -8,7 +9,7 @@ const NO_BACKUP = 'that needs a backup or a mirror, which this workload does not
 export const RECOVERY_PROVIDED: RuleDefinition = {
   id: 'recovery/provided',
   proves:
-    '`recoveryPoint` (RPO) is guaranteed only by backups or checkpoints outside of the pods that are frequent enough, and `recoveryTime` (RTO) only by backups that are restored in time.',
+    '`recoveryPoint` (RPO) is guaranteed only by backups or checkpoints outside of the pods that are frequent enough, and `recoveryTime` (RTO) only by backups or volume snapshots that are restored in time.',
   source:
     'By definition: replicas protect from failures, but not from disasters such as a deleted namespace or a wrong write that is replicated to all copies. ' +
     'Those need a backup or a mirror elsewhere.',
@@ -47,9 +48,9 @@ export const RECOVERY_PROVIDED: RuleDefinition = {
         problem: (rto) => `recoveryTime (RTO) is ${rto} s, but ${NO_BACKUP}`,
       },
       {
-        isMet: (rto, { backup }) => backup!.restoresSeconds <= rto,
+        isMet: (rto, { backup }) => fastestRestoreSeconds(backup!) <= rto,
         problem: (rto, { backup }) =>
-          `recoveryTime (RTO) is ${rto} s, but restoring a full volume takes ${backup!.restoresSeconds} s`,
+          `recoveryTime (RTO) is ${rto} s, but restoring a full volume takes ${fastestRestoreSeconds(backup!)} s`,
       },
     ),
   ],

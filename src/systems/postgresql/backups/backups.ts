@@ -1,10 +1,12 @@
+import { SizeRoundingBehavior } from 'cdk8s';
 import { UPLOAD_SECONDS, MIN_ARCHIVE_TIMEOUT_SECONDS } from './archive-times';
+import { snapshotPlan } from './snapshots';
 import { refuse } from '../../../core/guarantees/message';
 import { BackupPlan, GuaranteeFacts, WorkloadPlan } from '../../../core/plan';
 import { nearestWholeNumber } from '../../../core/props/hint-code';
 import { formatValue } from '../../../core/props/values';
 import { majorOf } from '../../../core/props/version';
-import { backupBytesPerSecond, fullCopyBackupPlan } from '../../../workloads/cluster/backups';
+import { backupBytesPerSecond, DAY, fullCopyBackupPlan } from '../../../workloads/cluster/backups';
 import { withDrill } from '../../../workloads/cluster/drill';
 import { PlanRequest } from '../../../workloads/cluster/engine';
 import { PostgresBackupOptions } from '../postgres-options';
@@ -35,12 +37,23 @@ function scheduledBackupPlan(request: PlanRequest, options: PostgresBackupOption
     { ...request, guarantees: { ...guarantees, recoveryPointSeconds: undefined } },
     options,
   );
+  const bytesPerSecond = backupBytesPerSecond(path, options);
+  const { walPerDay, snapshots } = options;
+  const replaySeconds = (ageSeconds: number) =>
+    Math.ceil(
+      (walPerDay
+        ? (walPerDay.toKibibytes({ rounding: SizeRoundingBehavior.NONE }) * 1024 * ageSeconds) / DAY
+        : storage.bytes) / bytesPerSecond,
+    );
+  const copySeconds = Math.ceil(storage.bytes / bytesPerSecond);
   return {
     ...baseBackups,
     parallelWalUploads: options.parallelWalUploads,
     losesSeconds: archiveTimeoutSeconds(guarantees) + UPLOAD_SECONDS,
-    // The WAL since the last full backup is replayed. It is assumed to be no larger than the volume.
-    restoresSeconds: baseBackups.restoresSeconds + Math.ceil(storage.bytes / backupBytesPerSecond(path, options)),
+    // The WAL is replayed from the start of the newest base backup, which is as far back as a copy alone would lose.
+    restoresSeconds: baseBackups.restoresSeconds + replaySeconds(baseBackups.losesSeconds),
+    snapshots:
+      snapshots && snapshotPlan(path, snapshots, baseBackups, { bytes: storage.bytes, copySeconds, replaySeconds }),
   };
 }
 

@@ -1,12 +1,17 @@
 import { BACKUP_STORE } from './identity';
-import { groupKindOf } from '../../../core/manifests/kube-object';
+import { groupKindOf, KubeObject } from '../../../core/manifests/kube-object';
 import { asItems, at } from '../../../core/manifests/value';
 import { BackupScheduleKind } from '../../../render/backup-schedules';
 import { partName } from '../../../render/builtin/names';
 
+/** Whether a Backup or a ScheduledBackup takes volume snapshots, and no base backups. */
+export function takesSnapshots(object: KubeObject): boolean {
+  return at(object, 'spec', 'method') === 'volumeSnapshot';
+}
+
 /** Source: api/v1/scheduledbackup_types.go. */
 export const SCHEDULED_BACKUPS: BackupScheduleKind = {
-  matches: (object) => groupKindOf(object) === 'postgresql.cnpg.io/ScheduledBackup',
+  matches: (object) => groupKindOf(object) === 'postgresql.cnpg.io/ScheduledBackup' && !takesSnapshots(object),
   scheduleField: 'schedule',
   hasSeconds: true,
   stoppingFields: { suspend: true },

@@ -27,7 +27,7 @@ const CLUSTER: FieldDecisions = {
   metadata: ['inheritedMetadata', 'serviceAccountTemplate.metadata'],
   props: {
     'addUser() and the grants': ['managed.roles'],
-    'backup': ['plugins'],
+    'backup': ['backup.volumeSnapshot.className', 'plugins'],
     'certificates and externalAccess': ['certificates.{serverAltDNSNames,serverCASecret,serverTLSSecret}'],
     'config': ['postgresql.{parameters,shared_preload_libraries}'],
     'holdRestarts': ['primaryUpdateStrategy'],

@@ -13,3 +13,6 @@ export const STATE_ANNOTATION = 'cdk8s-data/sites';
 
 /** The annotation of a Cluster that keeps its PVCs when it is deleted. retain.sh has the same name. */
 export const RETAIN_ANNOTATION = 'cdk8s-data/retain';
+
+/** The task that deletes old snapshots. */
+export const SNAPSHOT_RETENTION = 'old-snapshots';

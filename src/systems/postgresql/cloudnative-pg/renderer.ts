@@ -1,12 +1,14 @@
 import { ApiObject } from 'cdk8s';
 import { SCHEDULED_BACKUPS } from './backup-schedule';
 import { FREE_FIELDS } from './free-fields';
+import { SNAPSHOT_RETENTION } from './identity';
 import { OPERATIONS } from './operations';
 import { warn } from '../../../core/guarantees/message';
 import { WorkloadPlan } from '../../../core/plan';
 import { MIB } from '../../../core/props/bytes';
 import { parseQuantity } from '../../../render/builtin/quantity';
 import { archiveFolder } from '../backups/backups';
+import { warnOfRestoreWithoutSnapshots } from '../backups/snapshots';
 import { backupObjects } from './render/backups';
 import { clusterResource } from './render/cluster';
 import { queryObjects } from './render/custom-queries';
@@ -19,6 +21,7 @@ import { checkPlan } from './render/plan-check';
 import { checkPoolSizes } from './render/pool-sizes';
 import { poolerObjects } from './render/pooler';
 import { retentionTasks } from './render/retention';
+import { checkSnapshots, oldSnapshotsTask, snapshotObjects, warnOfLeftoverSnapshot } from './render/snapshots';
 import { addValidation } from '../../../core/guarantees/validation';
 import { oncePerSynthesis } from '../../../core/manifests/write/single-validation';
 import { majorOf } from '../../../core/props/version';
@@ -48,6 +51,9 @@ export function cloudNativePgRenderer(path: string, operator: IInstalledOperator
     backupSchedule: SCHEDULED_BACKUPS,
     render: (scope, plan) => {
       checkPlan(path, plan, lacksPlugin);
+      checkSnapshots(path, plan, operator.version);
+      warnOfRestoreWithoutSnapshots(path, plan);
+      warnOfLeftoverSnapshot(path, plan);
       registerManagingOperator(scope, operator, plan.namespaceName);
       const extensions = new Set<string>();
       const content: OperatorBehavior['content'] = (clusterPlan, declared) => {
@@ -78,11 +84,13 @@ export function cloudNativePgRenderer(path: string, operator: IInstalledOperator
         ),
         ...externalServices(path, plan),
         ...backupObjects(plan),
+        ...snapshotObjects(plan),
         ...poolerObjects(path, plan, () => workload.principals),
         ...monitoringObjects(plan),
         ...queryObjects(plan),
       ]);
       for (const task of retentionTasks(plan)) workload.addTask(task.name, () => task);
+      if (plan.backup?.snapshots) workload.addTask(SNAPSHOT_RETENTION, () => oldSnapshotsTask(plan));
       addValidation(scope, () => warnOfPatchedWalVolume(path, plan, workload.patchedObjects));
       const [server] = plan.components;
       const pooler = findPooler(plan);

@@ -1,14 +1,19 @@
 import { suggestOperator } from './replication';
 import { refuse } from '../../../core/guarantees/message';
+import { at } from '../../../core/manifests/value';
 import { PlanRequest } from '../../../workloads/cluster/engine';
 import { PostgresOptions } from '../postgres-options';
 
 /** Why built-in objects refuse a prop. */
 const PROBLEMS_WITHOUT_OPERATOR = {
-  pooler: 'the official image does not contain the program for it',
-  walStorage: 'only CloudNativePG moves the write-ahead log (WAL) to another volume',
-  externalAccess: 'it is supported only on CloudNativePG',
-  superuserLogin: 'without an operator, the superuser has a certificate and no password',
+  'backup.snapshots':
+    'a restore from a snapshot needs the archive of the write-ahead log (WAL) that CloudNativePG keeps',
+  'backup.walPerDay': 'a dump is restored without the write-ahead log (WAL)',
+  'restore.snapshot': 'only CloudNativePG restores volume snapshots',
+  'pooler': 'the official image does not contain the program for it',
+  'walStorage': 'only CloudNativePG moves the write-ahead log (WAL) to another volume',
+  'externalAccess': 'it is supported only on CloudNativePG',
+  'superuserLogin': 'without an operator, the superuser has a certificate and no password',
 };
 
 /** Why an operator refuses a prop. */
@@ -21,7 +26,7 @@ const PROBLEMS_WITH_OPERATOR = {
 export function checkOperatorProps(request: PlanRequest, options: object): void {
   const hasOperator = request.operatorName !== undefined;
   for (const [what, problem] of Object.entries(hasOperator ? PROBLEMS_WITH_OPERATOR : PROBLEMS_WITHOUT_OPERATOR)) {
-    if (Reflect.get(options, what) === undefined) continue;
+    if (at(options, ...what.split('.')) === undefined) continue;
     const change = hasOperator ? `remove ${what}` : `remove ${what}, or ${suggestOperator(request)}`;
     refuse({ path: request.path, what, problem, change });
   }

@@ -1,5 +1,6 @@
 import { claimSelector, findPooler, instanceSelector, poolerSelector } from './names';
 import { siteBehindAlert } from './site-delay';
+import { snapshotAlerts } from './snapshot-alerts';
 import { Alert, manualPageUrl, volumeFillingAlert, withRunbooks } from '../../../../core/metrics/alerts';
 import { AlertPlan, AlertSeverity, WorkloadPlan } from '../../../../core/plan';
 import { maxCronIntervalSeconds } from '../../../../core/props/schedule';
@@ -32,6 +33,7 @@ export function cloudNativePgAlerts(plan: WorkloadPlan, runbooks = RUNBOOKS): Al
     ...(findPooler(plan) ? poolerAlerts(poolerSelector(plan)) : []),
     volumeFillingAlert('Postgres', claimSelector(plan), 'The server stops when it is full.'),
     ...backupAlerts(plan, pods),
+    ...snapshotAlerts(plan, pods),
   ];
   const siteAlerts =
     plan.pair?.isPrimary === false
@@ -197,7 +199,9 @@ function backupAlerts(plan: WorkloadPlan, podSelector: string): Alert[] {
       severity: WARNING,
       expression: `max(${podSelector.replace('{', `{${failures},`)}) > ${lastBackup}`,
       forSeconds: 300,
-      summary: 'The last base backup has failed.',
+      summary: backup.snapshots
+        ? 'A base backup or a volume snapshot has failed since the last good base backup.'
+        : 'The last base backup has failed.',
     },
     {
       name: 'PostgresBackupOld',

@@ -1,6 +1,8 @@
 import { archiveOwnerConfigMap, archiveOwnerVariables } from './archive-owner';
 import { BACKUP_CONNECTION } from './closed-start';
 import { API_VERSION } from './names';
+import { snapshotSources } from './snapshots';
+import { locationFields } from './store-location';
 import { refuse } from '../../../../core/guarantees/message';
 import { CloudIdentity, ObjectStoreKind, ObjectStoreRequest, RestorePlan, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
@@ -43,6 +45,7 @@ export function recoveryFields(
         owner: SETUP_ROLE,
         recoveryTarget: before && { targetTime: before },
         source: RESTORE_STORE,
+        volumeSnapshots: snapshotSources(plan),
       },
     },
     externalClusters: [externalCluster(plan, RESTORE_STORE, RESTORE_STORE, source)],
@@ -167,34 +170,4 @@ function uploadFields({ kind, kmsKeyArn }: ObjectStoreRequest): { data: object; 
     data: { additionalCommandArgs: [BACKUP_CONNECTION, key], encryption: 'aws:kms' },
     wal: { archiveAdditionalCommandArgs: [key], encryption: 'aws:kms' },
   };
-}
-
-/**
- * Returns the address and the credentials of a store, as fields of an ObjectStore:
- * https://cloudnative-pg.io/plugin-barman-cloud/docs/object_stores/
- */
-function locationFields({ kind, bucket, path, endpoint, keys, ca, host }: ObjectStoreRequest): object {
-  const folder = [bucket, path].filter(Boolean).join('/');
-  switch (kind) {
-    case ObjectStoreKind.S3:
-      return {
-        destinationPath: `s3://${folder}`,
-        endpointCA: ca && { key: ca.key, name: ca.secretName },
-        endpointURL: endpoint,
-        s3Credentials: keys
-          ? {
-              accessKeyId: { key: keys.accessKey, name: keys.secretName },
-              secretAccessKey: { key: keys.secretKey, name: keys.secretName },
-            }
-          : { inheritFromIAMRole: true },
-      };
-    case ObjectStoreKind.ABFS:
-      // Only the default chain of credentials contains workload identity.
-      return {
-        azureCredentials: { useDefaultAzureCredentials: true },
-        destinationPath: `https://${host!.replace('.dfs.', '.blob.')}/${folder}`,
-      };
-    case ObjectStoreKind.GCS:
-      return { destinationPath: `gs://${folder}`, googleCredentials: { gkeEnvironment: true } };
-  }
 }

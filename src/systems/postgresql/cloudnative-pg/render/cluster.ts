@@ -10,6 +10,7 @@ import { retentionAnnotations } from './retention';
 import { certificateUsers, hostRules, managedRoles } from './roles';
 import { withOperatorSpelling } from './server-settings';
 import { siteAnnotations, withSetupPassword, withSiteRole } from './sites';
+import { snapshotFields } from './snapshots';
 import type * as k8s from '../../../../core/manifests/k8s';
 import { ComponentPlan, Domain, PrincipalPlan, VolumePlan, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
@@ -66,6 +67,7 @@ export function clusterResource(
         plan,
         plan.restore ? recoveryFields(plan, plan.restore) : { bootstrap: { initdb: initdb(plan) } },
       ),
+      backup: snapshotFields(plan),
       certificates: { serverCASecret: secretName, serverTLSSecret: secretName },
       // With one instance, the PDB of the primary would block the drain of its node.
       enablePDB: hasStandbys,

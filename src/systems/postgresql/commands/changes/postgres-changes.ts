@@ -10,6 +10,7 @@ import { rcloneBackupChanges, rcloneRestoreChanges } from '../../../../workloads
 import { initializedSecret, SERVER, SETUP } from '../../identity';
 import { parseImageVariant, ImageVariant } from '../../server/images';
 import { DEFAULT_CONNECTIONS } from '../../settings/connection-memory';
+import { snapshotRetentionChanges } from '../cloudnative-pg/snapshots';
 
 type ClusterChange = Omit<SystemChange, 'name' | 'namespace' | 'kind'>;
 
@@ -30,8 +31,10 @@ const clusterChanges: CompareSystems = (previous, next) =>
       databaseAndUserChanges(before, after).map((change) => ({ ...place, ...change, name: `${name}/${change.name}` }));
     if (keepsOwnership(before, after)) return resourceChanges();
     if (findServerImage(before) === undefined || findServerImage(after) === undefined) return [];
-    // The backups of an operator are fields of its custom resources, which have their own rules.
-    const backups = after.resources.Cluster ? [] : rcloneBackupChanges(before, after);
+    // The other backups of an operator are fields of its custom resources, which have their own rules.
+    const backups = after.resources.Cluster
+      ? snapshotRetentionChanges(before, after)
+      : rcloneBackupChanges(before, after);
     return [
       ...[
         ...imageFamilyChanges(findServerImage(before)!, findServerImage(after)!, after.resources.Cluster !== undefined),

@@ -7,7 +7,8 @@ import { SpecChange } from '../../../../operators/custom-resources/spec-change';
 
 /** The effects of changes to a ScheduledBackup. Sources: docs/src/backup.md and api/v1/scheduledbackup_types.go. */
 export const SCHEDULED_BACKUP_KIND: KnownKind = {
-  deletionEffect: 'no more base backups are taken, so a restore replays more WAL each day; backups stay in the store',
+  deletionEffect:
+    'it takes no more backups, so a restore replays more WAL each day; earlier backups and snapshots stay',
   consequences: SpecChange.consequences((change) => [
     ...asImpossible(
       change.effectIfChanged(
@@ -19,7 +20,7 @@ export const SCHEDULED_BACKUP_KIND: KnownKind = {
     ...change.effectIfChanged(
       Effect.CONTENTS_CHANGED,
       ['schedule', 'suspend'],
-      'a restore replays the WAL since the last base backup, so it takes longer with fewer backups',
+      'a restore replays the WAL since the last backup, so it takes longer with fewer backups',
     ),
   ]),
 };

@@ -1,4 +1,5 @@
 import { isBootstrapSetBySiteRole, siteConsequences } from './sites';
+import { dropsOnlySnapshot, snapshotConsequences } from './snapshots';
 import { asImpossible, Consequence, Effect, KnownKind, RELEASE_HOLD_REMEDY } from '../../../../core/changes/known-kind';
 import { namespaceOption } from '../../../../core/changes/system-change';
 import { annotationOf, KubeObject, objectNameOf } from '../../../../core/manifests/kube-object';
@@ -41,6 +42,7 @@ export const CLUSTER_KIND: KnownKind = {
     ...['storage', 'walStorage'].flatMap((volume) => storageConsequences(change, volume)),
     ...synchronousConsequences(change),
     ...archiveConsequences(change),
+    ...snapshotConsequences(change),
     ...managedRolesConsequences(change),
     ...superuserConsequences(change),
     ...settingsConsequences(change),
@@ -107,7 +109,7 @@ const HOT_STANDBY_DEFAULTS = {
 };
 
 function bootstrapConsequences(change: SpecChange): Consequence[] {
-  if (isBootstrapSetBySiteRole(change)) {
+  if (isBootstrapSetBySiteRole(change) || dropsOnlySnapshot(change)) {
     return change.effectIfChanged(
       Effect.CONTENTS_CHANGED,
       'bootstrap',

@@ -18,6 +18,7 @@ import {
 import { findCondition } from '../../../../support/model/read/health';
 import { Inventory } from '../../../../support/model/read/inventory';
 import { LogError } from '../../../../support/system-support';
+import { takesSnapshots } from '../../cloudnative-pg/backup-schedule';
 import { instanceFaults, instanceHealthCheck, instanceLogSigns, POSTGRESQL_LIVE, readScript } from '../live';
 
 const PAGE = 'docs/postgresql/cloudnative-pg.md';
@@ -152,7 +153,11 @@ function readNeeds(cluster: KubeObject, inventory: Inventory): NeededObject[] {
 }
 
 function readBackups(cluster: KubeObject, inventory: Inventory): Backups | undefined {
-  const related = (kind: string) => inventory.belongingTo(cluster, kind, (one) => at(one, 'spec', 'cluster', 'name'));
+  // A good snapshot must not hide a missing base backup.
+  const related = (kind: string) =>
+    inventory
+      .belongingTo(cluster, kind, (one) => at(one, 'spec', 'cluster', 'name'))
+      .filter((one) => !takesSnapshots(one));
   const [object] = related(SCHEDULED_BACKUP);
   if (!object) return undefined;
   const archiving = findCondition(cluster, 'ContinuousArchiving');

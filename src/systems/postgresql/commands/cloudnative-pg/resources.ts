@@ -2,6 +2,7 @@ import { OBJECT_STORE_KIND, SCHEDULED_BACKUP_KIND } from './backups';
 import { CLUSTER_KIND } from './cluster';
 import { DATABASE_KIND } from './database';
 import { POOLER_KIND } from './pooler';
+import { readSnapshotUse } from './snapshots';
 import { ResourceSupport } from '../../../../support/system-support';
 
 const CLOUD_NATIVE_PG_UPGRADE =
@@ -41,6 +42,7 @@ export const CLOUD_NATIVE_PG_RESOURCES: Record<string, ResourceSupport> = {
     ],
     secretSuffixes: ['-app', '-ca', '-replication', '-server', '-superuser', '-pooler'],
     policySuffixes: [''],
+    readSnapshotUse,
   },
   'postgresql.cnpg.io/Database': { changes: DATABASE_KIND },
   'postgresql.cnpg.io/Pooler': { changes: POOLER_KIND },

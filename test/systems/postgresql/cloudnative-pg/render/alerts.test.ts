@@ -24,7 +24,7 @@ test('each alert links to its section of the documentation', () => {
     `cloudnative-pg.md#${name.toLowerCase()}`,
   ]);
   const [siteBehind] = pair().west.find('PrometheusRule').spec.groups[0].rules;
-  const own = [...rulesOf({ backup: { store: STORE }, pooler: {} }), siteBehind].filter(
+  const own = [...rulesOf({ backup: { store: STORE, snapshots: {} }, pooler: {} }), siteBehind].filter(
     ({ annotations }) => !annotations.runbook_url.includes('postgresql/alerts.md'),
   );
   expect(own.map(({ alert, annotations }) => [alert, annotations.runbook_url.split('/').at(-1)])).toEqual(sections);
