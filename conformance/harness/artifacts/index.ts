@@ -305,7 +305,7 @@ export async function barmanPlugin(): Promise<{ readonly program: string; readon
  * Copies a file or folder of a module. The copy is writable, so that it can be deleted, because Go stores modules
  * read-only.
  */
-async function copied(from: string, to: string): Promise<void> {
+export async function copied(from: string, to: string): Promise<void> {
   await command('cp', ['-r', '--no-preserve=mode', from, to], { seconds: 60 });
 }
 

@@ -13,6 +13,8 @@ const options = claim('cloudnative-pg-options');
 const retain = claim('cloudnative-pg-retain');
 const airflow = claim('cloudnative-pg-airflow');
 const pooler = claim('cloudnative-pg-pooler');
+const snapshots = claim('cloudnative-pg-snapshots');
+const RECOVERY = [Rule.RECOVERY_PROVIDED];
 const COPIES = [Rule.REPLICATION_ACKNOWLEDGED_COPIES, Rule.ELECTION_CLEAN];
 
 export const CLOUDNATIVE_PG_CLAIMS: readonly Claim[] = [
@@ -427,4 +429,25 @@ export const CLOUDNATIVE_PG_CLAIMS: readonly Claim[] = [
     "the control: with PgBouncer's own size of pools, the same users lock out a direct login",
   ),
   pooler('down', DERIVED, [], 'a pooler without pods alerts'),
+  snapshots('scheduled', DERIVED, [], 'the schedule takes snapshots of the data volume and the WAL volume'),
+  snapshots(
+    'alerts',
+    DERIVED,
+    RECOVERY,
+    'a failed and a missing snapshot alert in Prometheus, despite a later base backup',
+  ),
+  snapshots(
+    'retention',
+    DERIVED,
+    [],
+    "old snapshots are deleted, but not the newest complete one, a later one, or another archive's",
+  ),
+  snapshots('standby', DERIVED, [], 'a new standby starts from the snapshot, and gets the later rows'),
+  snapshots(
+    'restore',
+    POINT,
+    RECOVERY,
+    'the cluster and its base backups are deleted; restores from the snapshot have all later rows, or those up to a moment',
+  ),
+  snapshots('no-wal', DERIVED, RECOVERY, "with another cluster's archive, `preflight` warns and the restore fails"),
 ];

@@ -122,9 +122,9 @@ export const EXPOSED: Declaration = { ...WITH_WAL_VOLUME, exposed: true };
 
 export const EXTERNAL = { host: 'db.example.com', nodePort: 30032 };
 
-const SINGLE = { replicas: 1, guarantees: { survives: Failure.NONE, servesDuringMaintenance: false } };
+export const SINGLE = { replicas: 1, guarantees: { survives: Failure.NONE, servesDuringMaintenance: false } };
 
-function common({ namespace, version = PostgresVersion.V17, mebibytes = 512, config, egress }: Declaration) {
+export function common({ namespace, version = PostgresVersion.V17, mebibytes = 512, config, egress }: Declaration) {
   const app = new App();
   Platform.onPrem({ zones: ZONES, kubernetesVersion: '1.34', egress }).applyTo(app);
   const props = {

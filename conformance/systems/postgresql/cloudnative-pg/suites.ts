@@ -21,6 +21,8 @@ import {
   RETAINED_SINGLE,
 } from './declaration';
 import { declarePair, declareSingle, EAST, WEST } from './sites/declaration';
+import { declareFromSnapshot, declareWithSnapshots } from './snapshot-declaration';
+import { csiPrograms, HOST_PATH_SOURCE } from '../../../harness/artifacts/csi';
 import { Suite } from '../../../harness/suite';
 import { AIRFLOW } from '../../../images/airflow/recipe';
 import { BASH } from '../../../images/bash/recipe';
@@ -100,6 +102,19 @@ export const CLOUDNATIVE_PG_SUITES: readonly Suite[] = [
     ],
     images: [...COMMON.images, BASH, ...AIRFLOW],
     commands: ['status'],
+  },
+  {
+    ...COMMON,
+    name: 'cloudnative-pg-snapshots',
+    file: 'systems/postgresql/tests/cloudnative-pg-snapshots.test.ts',
+    about:
+      'CloudNativePG takes volume snapshots with a CSI driver, old ones are deleted, and a restore replays the WAL',
+    declared: () => [...declareWithSnapshots(), ...declareFromSnapshot('latest', { snapshot: 'shop-snapshots' })],
+    supplied: { images: [], files: [HOST_PATH_SOURCE] },
+    downloads: [async () => (await csiPrograms()).driver],
+    sources: ['harness/artifacts/go/csi'],
+    commands: ['preflight'],
+    prometheus: true,
   },
   {
     ...COMMON,
