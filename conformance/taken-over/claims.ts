@@ -9,6 +9,7 @@ const flink = claim('taken-over-flink');
 const cassandra = claim('taken-over-cassandra');
 const capture = claim('taken-over-capture');
 const held = claim('taken-over-held');
+const reboot = claim('held-reboot');
 const baseline = claim('taken-over-baseline');
 
 export const TAKEN_OVER_CLAIMS: readonly Claim[] = [
@@ -81,6 +82,8 @@ export const TAKEN_OVER_CLAIMS: readonly Claim[] = [
   capture('new-backup', DERIVED, [], 'a new cluster starts from a later backup in the same store'),
   capture('repair', DERIVED, [], '`snapshotAgain` corrects the rows that the release has captured wrongly'),
 
+  reboot('reboot', DERIVED, [], 'a setting changes under a hold, and a node restarts: its pods keep the former value'),
+  reboot('replacement', DERIVED, [], 'control: an evicted pod returns with the new value'),
   held('install', DERIVED, [], 'Kafka, Valkey and both kinds of PostgreSQL of the release 57dafa72 are installed'),
   held(
     'hold',

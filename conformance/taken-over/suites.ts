@@ -2,7 +2,7 @@
 import { declare as declareBaseline, NEXT_RELEASE, RELEASED, UPGRADED } from './baseline/declaration';
 import { declare as declareCapture, declareRestored } from './capture/declaration';
 import { releasedInstallation } from './capture/experiments';
-import { declare as declareHeld, HELD } from './held/declaration';
+import { declare as declareHeld, declareRebooted, HELD } from './held/declaration';
 import { BASELINE, releasedObjects } from '../../test/released/releases';
 import { Suite } from '../harness/suite';
 import { suiteFactory } from '../harness/suite-group';
@@ -82,6 +82,18 @@ export const TAKEN_OVER_SUITES: readonly Suite[] = [
     images: [POSTGRESQL, ...CLOUDNATIVE_PG, ...BACKUP_PLUGIN, VALKEY, HAPROXY, BASH],
     commands: ['status'],
     objectStore: true,
+    powerOverNodes: true,
+    nodes: true,
+    long: true,
+  },
+  {
+    name: 'held-reboot',
+    file: 'taken-over/held/tests/reboot.test.ts',
+    about: 'held pods of Kafka and Valkey keep their settings when their node restarts',
+    worlds: [],
+    declared: () => declareRebooted(HELD),
+    kafka: true,
+    images: [VALKEY, HAPROXY, BASH],
     powerOverNodes: true,
     nodes: true,
     long: true,

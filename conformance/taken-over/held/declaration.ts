@@ -66,6 +66,19 @@ export function declare(program: Program): KubeObject[] {
   return Testing.synth(declareShop(program).chart);
 }
 
+/** The clusters that read their settings from a ConfigMap. */
+export const REBOOTED = ['events', 'sessions'] as const;
+
+/** Returns their objects under a hold, without clients and without the Jobs that create topics and users. */
+export function declareRebooted(program: Program): KubeObject[] {
+  return declare({ ...program, granted: INSTALLED.granted, releasedClusters: [] }).filter(
+    ({ kind, metadata: { name } }) =>
+      REBOOTED.some((cluster) => name.startsWith(cluster)) &&
+      kind !== 'Deployment' &&
+      !(kind === 'Job' && name.startsWith('events')),
+  );
+}
+
 /** Returns the chart, and the constructs to which further clients can be added. */
 export function declareShop({ values, granted, releasedClusters, isLarge }: Program) {
   const app = new App();

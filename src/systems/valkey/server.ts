@@ -123,6 +123,9 @@ export function passwordMount(user: string, secretName: string): SecretMountPlan
   return { name, secretName, path: `${PASSWORDS_PATH}/${user}`, key: 'password', optional: true };
 }
 
+/** The cluster autoscaler keeps the node of a pod with any other `emptyDir` on disk. */
+const EVICTABLE_SETTINGS = { 'cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes': 'kept' };
+
 /** The pods with the servers. With several of them, each also runs a Sentinel and a proxy. */
 export function serverComponent(
   request: PlanRequest,
@@ -149,6 +152,8 @@ export function serverComponent(
     volumes: [
       dataVolume(DATA_PATH, storage),
       { name: 'run', path: '/tmp', bytes: 16 * MIB, persistent: false, inMemory: true },
+      // the settings that the pod started with, which must last through a reboot
+      { name: 'kept', path: '/var/kept', bytes: MIB, persistent: false },
     ],
     secrets: [{ name: 'tls', secretName: tlsSecretName(request, SERVER), path: TLS_PATH }],
     livenessProbe: RESTART_IF_FROZEN,
@@ -165,6 +170,6 @@ export function serverComponent(
     placement: memberPlacement(request.guarantees, request.site, replicas),
     update: { strategy: UpdateStrategy.ROLLING_UPDATE },
     fullCopies: true,
-    pod: request.pods,
+    pod: { ...request.pods, annotations: { ...EVICTABLE_SETTINGS, ...request.pods?.annotations } },
   };
 }

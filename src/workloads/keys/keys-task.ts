@@ -2,6 +2,7 @@ import { RandomValue } from './random-value';
 import { ABANDONED_VARIABLE } from '../../core/manifests/generated-keys';
 import { FilePlan, TaskKind, TaskPlan } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
+import { NOBODY_UID } from '../../render/builtin/pods/pod-security';
 import { plainScriptText } from '../../render/builtin/script-text';
 import { OPENSSL_API_SCRIPT, withSslClient } from '../../render/builtin/tasks/replace-jobs';
 import { withSecretOwner } from '../../render/builtin/tasks/secret-owner';
@@ -22,7 +23,6 @@ export const KEYS_TASK = 'generate';
 const SCRIPT = 'generate-keys.sh';
 /** Its exit code if only a person can help. */
 const EXIT_REFUSED = 70;
-const NOBODY = 65534;
 
 /** Returns the task that adds the missing keys to the Secret with the plan's name. */
 export function keysTask(
@@ -38,7 +38,7 @@ export function keysTask(
     name: KEYS_TASK,
     kind: TaskKind.JOB,
     image: record?.image ?? plan.scriptImage,
-    runAsUser: record?.runAsUser ?? NOBODY,
+    runAsUser: record?.runAsUser ?? NOBODY_UID,
     command: ['bash', `/etc/task/files/${SCRIPT}`],
     memoryBytes: 64 * MIB,
     cpuMillis: 50,

@@ -36,7 +36,7 @@ const SETTINGS_FILES = /\.(cfg|conf|properties|xml|yaml)$/;
 function judgeHeldSettings(change: Change, remaining: Difference[], diff: ManifestDiff): ChangeJudgement[] {
   const fields = configDataDifferences(change, remaining).filter(({ path }) => SETTINGS_FILES.test(path[1]));
   if (fields.length === 0 || !workloadsReading(diff, change.after!).some(isHeld)) return [];
-  const remedy = 'it waits for the held restart, but a container that restarts earlier may read it';
+  const remedy = 'it waits for the held restart, but a pod that is replaced earlier gets it';
   return fields.map((field) => ({ ...field, remedy }));
 }
 

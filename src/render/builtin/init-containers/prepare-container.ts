@@ -1,5 +1,5 @@
 import type * as k8s from '../../../core/manifests/k8s';
-import { ComponentPlan, ResourcePlan, SitePlan, WorkloadPlan } from '../../../core/plan';
+import { ComponentKind, ComponentPlan, ResourcePlan, SitePlan, WorkloadPlan } from '../../../core/plan';
 import { MINOR_WITH_ZONE_ON_POD, hasKubernetes } from '../../../core/platform/kubernetes-version';
 import { BOOTSTRAP_MARKER_VARIABLE, bootstrapMarkerName, partName } from '../names';
 import { envVars } from '../pods/environment';
@@ -107,6 +107,7 @@ export function prepareContainer(plan: WorkloadPlan, component: ComponentPlan): 
   const { runPath, prepare } = component;
   const variables: Record<string, string> = {
     MEMBER_DIR: runPath!,
+    ...(component.kind === ComponentKind.STATEFUL_SET && { KEPT_DIR: '/tmp/kept-files' }),
     ...(prepareNeedsApiServer(plan, component) && apiVariables(plan.site)),
   };
   const fieldVariables: k8s.EnvVar[] = [];

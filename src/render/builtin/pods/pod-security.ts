@@ -5,6 +5,9 @@ import { SitePlan } from '../../../core/plan';
  * The "restricted" profile of the Pod Security Standards, with a read-only root file system.
  */
 
+/** The user of the library's scripts in images that have no user for them. */
+export const NOBODY_UID = 65534;
+
 const PLATFORM_ASSIGNED_FIELDS = ['fsGroup', 'runAsGroup', 'runAsUser', 'seLinuxOptions'];
 
 /**

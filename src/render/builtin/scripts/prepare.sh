@@ -11,6 +11,8 @@
 #   is: a ConfigMap that is made once. An emptied founder finds the marker, lacks its token, and joins.
 #
 # Environment
+#   KEPT_DIR        folder on the node's disk that lasts as long as the pod. After a reboot the files come from there,
+#                   because the ConfigMap may have changes that a held pod must not get yet
 #   ZONES           allowed zones, separated by spaces; unset or empty: no zone is determined
 #   ZONE            the zone, where Kubernetes tells it (label topology.kubernetes.io/zone of the pod, 1.35 and later)
 #   NODE_NAME       else the zone is read from this Node (needs `get` on nodes)
@@ -40,6 +42,9 @@ copy_files() {
   local source=$CONFIG_DIR new=$MEMBER_DIR/files.new file
   # The kubelet swaps all files of a ConfigMap at once by the link ..data: following it once gives one version.
   [ ! -e "$CONFIG_DIR/..data" ] || source=$(readlink -f "$CONFIG_DIR/..data")
+  if [ -d "${KEPT_DIR:-}" ]; then
+    source=$KEPT_DIR
+  fi
   rm -rf "$new"
   mkdir -p "$new"
   for file in "$source"/*; do
@@ -52,6 +57,13 @@ copy_files() {
   done
   rm -rf "$MEMBER_DIR/files"
   mv "$new" "$MEMBER_DIR/files"
+}
+
+keep_files() {
+  rm -rf "$KEPT_DIR.new"
+  cp -R "$MEMBER_DIR/files" "$KEPT_DIR.new"
+  sync "$KEPT_DIR.new"/* 2>/dev/null || sync
+  mv "$KEPT_DIR.new" "$KEPT_DIR"
 }
 
 find_zone() {
@@ -143,5 +155,6 @@ find_founder() {
 }
 
 copy_files
+if [ -n "${KEPT_DIR:-}" ] && [ ! -d "$KEPT_DIR" ]; then keep_files; fi
 [ -z "${ZONES:-}" ] || find_zone
 if [ -n "${FOUNDING_MARKER:-}" ]; then find_founder; else echo no >"$MEMBER_DIR/founder"; fi

@@ -243,7 +243,16 @@ def prepare_commit_log():
             segment.unlink()
 
 
+# /tmp lasts as long as the pod, also through a reboot. So a held pod doesn't get the changes of the ConfigMap.
+def read_own_settings():
+    kept = pathlib.Path(env.get('KEPT_DIR', '/tmp'), 'kept-cassandra.yaml')
+    if not kept.exists() or kept.stat().st_size == 0:
+        write_private(kept, (FILES / 'cassandra.yaml').read_text())
+    return kept.read_text()
+
+
 def start():
+    settings = read_own_settings()
     if LEFT.exists():
         sys.exit(f'this member was decommissioned. Lower replicas, or delete the claim data-{POD} and this pod to let it join again')
     address = service = until(service_address)
@@ -272,7 +281,7 @@ def start():
     shutil.copytree(env.get('IMAGE_CONF', '/etc/cassandra'), CONF, dirs_exist_ok=True)
     shutil.copyfile(FILES / 'logback.xml', CONF / 'logback.xml')
     (CONF / 'cassandra-rackdc.properties').write_text(f"dc={env['DATACENTER']}\nrack={RACK}\n")
-    (CONF / 'cassandra.yaml').write_text((FILES / 'cassandra.yaml').read_text()
+    (CONF / 'cassandra.yaml').write_text(settings
         + f"listen_address: '{pod_address}'\nbroadcast_address: '{address}'\nbroadcast_rpc_address: '{address}'\n"
         + f"seed_provider: [{{class_name: org.apache.cassandra.locator.SimpleSeedProvider, parameters: [{{seeds: '{','.join(dict.fromkeys(seeds))}'}}]}}]\n")
     renew_keystore()

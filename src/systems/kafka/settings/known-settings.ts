@@ -1,7 +1,7 @@
 import { ADDED_SETTINGS, BROKER_SETTINGS, TOPIC_SETTINGS } from './setting-definitions';
 import { Problem, refuse, warn } from '../../../core/guarantees/message';
 import { nearestWord } from '../../../core/guarantees/nearest';
-import { indexValueTypes, valueHint, ValueType } from '../../../core/props/config-def';
+import { indexValueTypes, valueHint } from '../../../core/props/config-def';
 import { parseSizeBytes, parseDurationMillis } from '../../../core/props/hint-code';
 import { compareMinors } from '../../../core/props/version';
 

@@ -68,6 +68,6 @@ export function serverAlerts(plan: WorkloadPlan): Alert[] {
       `max(${exporterSeries(plan, 'pg_stat_activity_max_tx_duration', `wait_event=~"${DISK_WRITE_EVENTS}"`)})`,
       `${plan.name}-${SERVER}-0`,
     ),
-    volumeFillingAlert('Postgres', pvcSelector(plan), 'The server stops when it is full.'),
+    volumeFillingAlert('Postgres', pvcSelector(plan), 'Writes fail when it is full.'),
   ];
 }

@@ -10,6 +10,7 @@
 #   HEADLESS       the headless Service, as `service.namespace.svc`
 #   REDISCLI_AUTH  the password of the user `default`, which the command line client reads
 #   FILES, TLS, DATA, PASSWORDS, RUN  folders; RUN is in memory, and shared by the containers of the pod
+#   KEPT           a folder on the node's disk that lasts as long as the pod
 #
 # The probes and the loops of an idle pod run this code all the time, so the functions that they call start as few programs as they can.
 
@@ -18,6 +19,7 @@
 : "${DATA:=/data}"
 : "${PASSWORDS:=/etc/passwords}"
 : "${RUN:=/tmp}"
+: "${KEPT:=/var/kept}"
 
 SERVER_PORT=6379
 PROXY_PORT=6380
@@ -51,6 +53,19 @@ DOMAIN=${BASH_REMATCH[1]}
 # With a lower `ndots` in the pod, the first query would be for the name without the domain, which the cluster's DNS passes on to other servers.
 export LOCALDOMAIN=$DOMAIN
 export RES_OPTIONS='timeout:1 attempts:1 ndots:5'
+
+# own_settings NAME: prints a file as the pod first read it, so that a held pod gets no later settings. Prints that of the ConfigMap if there is no copy.
+own_settings() {
+  local new
+  if [[ -d $KEPT && ! -s $KEPT/$1 ]] && new=$(mktemp -p "$KEPT"); then
+    cat "$FILES/$1" > "$new" && mv "$new" "$KEPT/$1"
+  fi
+  if [ -s "$KEPT/$1" ]; then
+    cat "$KEPT/$1"
+  else
+    cat "$FILES/$1"
+  fi
+}
 
 # member ORDINAL: prints the host name of a pod.
 member() {

@@ -23,7 +23,7 @@ LINGER_SECONDS=2
 # connections_per_listener LISTENERS: the argument is the number of listeners in each proxy.
 connections_per_listener() {
   local maxclients
-  maxclients=$(sed -n 's/^maxclients //p' "$FILES/valkey.conf")
+  maxclients=$(own_settings valkey.conf | sed -n 's/^maxclients //p')
   echo $(((maxclients - FREE_CONNECTIONS) / REPLICAS / $1))
 }
 
@@ -65,7 +65,7 @@ state_section() {
 
 configuration() {
   local plain_port
-  plain_port=$(sed -n 's/^port //p' "$FILES/valkey.conf")
+  plain_port=$(own_settings valkey.conf | sed -n 's/^port //p')
   cat "$FILES/haproxy.cfg"
   if [ -z "$plain_port" ]; then
     listener "$PROXY_PORT" "$SERVER_PORT" 1

@@ -35,7 +35,8 @@ last_primary() {
 configuration() {
   local primary host
   primary=$(last_primary)
-  cat "$FILES/tls.conf" "$FILES/sentinel.conf"
+  cat "$FILES/tls.conf"
+  own_settings sentinel.conf
   grep -sE '^sentinel [a-z]+-epoch ' "$CONFIGURATION"
   echo "unixsocket $SENTINEL_SOCKET"
   echo "aclfile $RUN/sentinel.acl"

@@ -18,7 +18,7 @@ EQUAL_SECONDS=30
 CACHE_WAIT_SECONDS=30
 
 is_cache() {
-  grep -qx 'appendonly no' "$FILES/valkey.conf"
+  grep -qx 'appendonly no' <<< "$(own_settings valkey.conf)"
 }
 
 # Sets `primary` to the newest decision of the Sentinels. Fails, and sets `reason`, unless a majority answers.
@@ -104,7 +104,8 @@ report_empty_start() {
 }
 
 configuration() {
-  cat "$FILES/tls.conf" "$FILES/valkey.conf"
+  cat "$FILES/tls.conf"
+  own_settings valkey.conf
   echo "dir $DATA"
   echo "unixsocket $SOCKET"
   echo "aclfile $RUN/server.acl"

@@ -15,13 +15,10 @@ import {
   CA_KEY,
 } from '../../../render/builtin/init-containers/ca-bundle';
 import { hasDiskLimit, withContainerLimits, withCpuLimit } from '../../../render/builtin/pods/limits';
-import { withoutAssignedIds } from '../../../render/builtin/pods/pod-security';
+import { withoutAssignedIds, NOBODY_UID } from '../../../render/builtin/pods/pod-security';
 import { Grantee, GranteeContainer } from '../../grantees/grantee';
 import { CallSite } from '../../grantees/grantees';
 import { changePodTemplates } from '../../grantees/pod-templates';
-
-/** The user ID of the init containers. The CA files are readable for all users. */
-export const NOBODY_UID = 65534;
 
 interface Bundle {
   /** The CA certificates of all grants of the workload, by `<Secret>/<key>`. */

@@ -1,4 +1,3 @@
-import { NOBODY_UID } from './ca-bundle';
 import { SECRET_USERNAME, UserCredentials } from './credentials';
 import { GrantSecretOptions } from './grant-options';
 import { ClientUser } from './protocol';
@@ -7,6 +6,7 @@ import { Credentials, FilePlan, TaskPlan, TaskKind, WorkloadPlan } from '../../.
 import { MIB } from '../../../core/props/bytes';
 import { isObjectName, isSecretKey } from '../../../core/props/object-name';
 import { formatValue } from '../../../core/props/values';
+import { NOBODY_UID } from '../../../render/builtin/pods/pod-security';
 import { OPENSSL_API_SCRIPT, jobReplacement, withSslClient } from '../../../render/builtin/tasks/replace-jobs';
 import { SecretOwner, withSecretOwner } from '../../../render/builtin/tasks/secret-owner';
 import { CallSite } from '../../grantees/grantees';

@@ -1,4 +1,4 @@
-import { mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { apiServer } from './api-server';
 import { Sandbox } from './sandbox';
 
@@ -30,6 +30,16 @@ describe('files', () => {
     expect(pod.read('member/files/start.sh')).toBe('first start.sh\n');
     expect(pod.read('member/files/server.properties')).toBe('first server.properties\n');
     expect(pod.has('member/files/..data')).toBe(false);
+  });
+
+  test('after a reboot, a pod of a StatefulSet has its own settings, although the ConfigMap has changed', () => {
+    const kept = { KEPT_DIR: pod.path('kept') };
+    prepare(kept);
+    rmSync(pod.path('member/files'), { recursive: true });
+    writeFileSync(pod.path('config/..2026_11/server.properties'), 'held\n');
+    expect(prepare(kept).code).toBe(0);
+    expect(pod.read('member/files/server.properties')).toBe('first server.properties\n');
+    expect(statSync(pod.path('member/files/start.sh')).mode.toString(8)).toBe('100755');
   });
 
   test('a restarted pod gets the new files, and loses those that are gone', () => {

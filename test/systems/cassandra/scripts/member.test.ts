@@ -57,6 +57,13 @@ function start(ordinal: number, situation: Situation) {
   };
 }
 
+test('a container that restarts in its pod keeps the settings that the pod started with', () => {
+  const first = start(0, { ring: THREE, files: { ...WITH_DATA, 'tmp/kept-cassandra.yaml': '' } });
+  expect(first.files['tmp/kept-cassandra.yaml']).not.toBe('');
+  const { files } = start(0, { ring: THREE, files: { ...WITH_DATA, 'tmp/kept-cassandra.yaml': 'num_tokens: 7\n' } });
+  expect(parse(files['home/conf/cassandra.yaml']).num_tokens).toBe(7);
+});
+
 describe('a member whose volume was full', () => {
   test('does not start while it is full, because that would add a segment after the torn one', () => {
     const { started, log } = start(0, { ring: THREE, files: WITH_DATA, freeMiB: 3 });

@@ -43,6 +43,7 @@ export function simulate(
       DATA_DIR: at('data'),
       IMAGE_CONF: at('image'),
       USERS_DIR: at('users'),
+      KEPT_DIR: at('tmp'),
     };
     const env = {
       PATH: process.env.PATH,

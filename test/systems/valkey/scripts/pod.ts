@@ -69,6 +69,7 @@ export class Pod extends Sandbox {
       TLS: this.path('tls'),
       DATA: this.path('data'),
       RUN: this.path('tmp'),
+      KEPT: this.path('kept'),
       PASSWORDS: this.path('passwords'),
       PROXY_STATE: this.path('proxy/state'),
     });

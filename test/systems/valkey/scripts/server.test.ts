@@ -26,6 +26,15 @@ test('the only server starts as the primary without asking', () => {
   expect(outcome([], { REPLICAS: '1' })).toBe('primary');
 });
 
+test('a container that restarts in its pod keeps the settings that the pod started with', () => {
+  pod.write('kept/.keep', '');
+  for (const value of [400, 401]) {
+    pod.write('files/valkey.conf', `slowlog-max-len ${value}\n`);
+    outcome([], { REPLICAS: '1' });
+    expect(pod.read('tmp/server.conf')).toContain('slowlog-max-len 400\n');
+  }
+});
+
 test('a server follows the newest decision, even if its own Sentinel names itself', () => {
   expect(outcome([...names(0, 0, 3), ...names(1, 2, 4), ...names(2, 0, 3)])).toBe(`replicaof ${host(2)} 6379`);
 });
