@@ -14,6 +14,7 @@ import { registerGrantee } from '../workloads/grantees/grantees';
 import { TaskGrantee } from '../workloads/grantees/task-grantee';
 import { resolveJobsOnlyPlan } from '../workloads/jobs-only-plan';
 import { KEYS_TASK, keysTask } from '../workloads/keys/keys-task';
+import { warnOfMissingKeys } from '../workloads/keys/missing-keys';
 import { RandomValue } from '../workloads/keys/random-value';
 
 /**
@@ -76,6 +77,7 @@ export class GeneratedSecret extends Construct {
     const records = [...new Set(encrypts)].map((database, i) => database._connectKeyRecord(this, `DB${i}_`));
     workload.addTask(KEYS_TASK, () => grantee.withGrants(keysTask(plan, keys, abandonedKeys, records)));
     unblockHooksThatRead(this, this.secretName, plan.namespaceName);
+    warnOfMissingKeys(this, this.secretName, plan.namespaceName, Object.keys(keys));
   }
 }
 

@@ -158,3 +158,16 @@ describe('status', () => {
     expect(text).not.toContain('kubectl delete');
   });
 });
+
+test('a workload that needs a key that is not generated gets a warning, until the key is declared', () => {
+  const warnings = (keys: Record<string, RandomValue>, optional?: boolean) =>
+    warningsOf(() =>
+      manifestsOf((chart) => {
+        const SALT = addKeys(chart, { keys }).secret.envValue('salt', { optional });
+        new Deployment(chart, 'web', { containers: [{ image, envVariables: { SALT } }] });
+      }),
+    );
+  expect(warnings(KEYS)).toEqual([expect.stringContaining("'salt': RandomValue.hex(32)")]);
+  expect(warnings({ ...KEYS, salt: RandomValue.hex(32) })).toEqual([]);
+  expect(warnings(KEYS, true)).toEqual([]);
+});

@@ -69,6 +69,7 @@ export const WARNINGS = {
   'postgresql/wal-fills-volume': 'The write-ahead log (WAL) can fill its volume',
   'restore/other-format': "The backups have a format that the cluster can't restore",
   'risk/unused': 'An accepted risk is not needed',
+  'secret/missing-key': 'A workload reads a key that a GeneratedSecret lacks',
   'spark/dynamic-overwrite': 'The committer fails when Spark overwrites partitions dynamically',
   'spark/pod-identity': "Spark's AWS SDK is too old for EKS Pod Identity",
   'storage/owned-by-root': 'A shared volume may belong to root',

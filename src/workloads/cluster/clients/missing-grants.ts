@@ -34,9 +34,10 @@ interface TemplatePods {
 }
 
 /** A reference to a key of a Secret, or to all its keys. */
-interface SecretUse {
+export interface SecretUse {
   readonly name: string;
   readonly key?: string;
+  readonly optional?: boolean;
 }
 
 /**
@@ -193,6 +194,8 @@ export class GrantRecord implements GrantRecorder {
   }
 }
 
+type Namespaced = Pick<GrantRecord, 'namespaces'>;
+
 /** The records of an app's clusters. One validation checks them all, so that each object is written once for it. */
 const grantRecordsOfApp = memoize<GrantRecord[], IConstruct>((root) => {
   const records: GrantRecord[] = [];
@@ -214,7 +217,7 @@ const grantRecordsOfApp = memoize<GrantRecord[], IConstruct>((root) => {
  * Pairs pods only with the grants, ConfigMaps and Secrets of their namespace, so that the time is proportional to
  * the number of stacks.
  */
-function findClientPods(root: IConstruct, records: GrantRecord[]): { record: GrantRecord; pods: TemplatePods }[] {
+function findClientPods<T extends Namespaced>(root: IConstruct, records: T[]): { record: T; pods: TemplatePods }[] {
   const recordsByNamespace = groupByKeys(records, (record) => [...record.namespaces]);
   if (recordsByNamespace.size === 0) return [];
   const objects = root.node
@@ -229,6 +232,15 @@ function findClientPods(root: IConstruct, records: GrantRecord[]): { record: Gra
     .filter(({ kind }) => !KINDS_WITHOUT_PODS.includes(kind))
     .flatMap((object) => readTemplatePods(object, dataByNamespace.get(objectNamespace(object)) ?? []))
     .flatMap((pods) => recordsByNamespace.get(pods.namespaceName)!.map((record) => ({ record, pods })));
+}
+
+/** Returns the references to Secrets in the program's own workloads, for each record with their namespace. */
+export function findSecretUses<T extends Namespaced>(root: IConstruct, records: T[]) {
+  return findClientPods(root, records).flatMap(({ record, pods }) =>
+    allContainers(pods)
+      .flatMap((container) => readSecretUses(pods.template.spec, container))
+      .map((use) => ({ record, object: pods.object, use })),
+  );
 }
 
 /** Returns the pod templates of an object, unless it is a Helm test. `sources`: its ConfigMaps and Secrets. */
@@ -257,7 +269,7 @@ function allContainers({ template: { spec } }: TemplatePods): k8s.Container[] {
 function readSecretUses({ volumes }: k8s.PodSpec, { env, envFrom, volumeMounts }: k8s.Container): SecretUse[] {
   const uses: SecretUse[] = [];
   for (const { valueFrom } of asItems(env)) {
-    if (valueFrom?.secretKeyRef) uses.push({ name: valueFrom.secretKeyRef.name!, key: valueFrom.secretKeyRef.key });
+    if (valueFrom?.secretKeyRef) uses.push({ ...valueFrom.secretKeyRef, name: valueFrom.secretKeyRef.name! });
   }
   for (const { secretRef } of asItems(envFrom)) {
     if (secretRef) uses.push({ name: secretRef.name! });
@@ -265,7 +277,7 @@ function readSecretUses({ volumes }: k8s.PodSpec, { env, envFrom, volumeMounts }
   for (const { name, secret } of asItems(volumes)) {
     if (!secret || !asItems(volumeMounts).some((mount) => mount.name === name)) continue;
     const keys = secret.items === undefined ? [undefined] : asItems(secret.items).map(({ key }) => key);
-    uses.push(...keys.map((key) => ({ name: secret.secretName!, key })));
+    uses.push(...keys.map((key) => ({ name: secret.secretName!, key, optional: secret.optional })));
   }
   return uses;
 }
