@@ -7,8 +7,8 @@ import { Permission, permissionKey, requiredPermissions } from './access';
 import { ObjectsRead, ClusterFacts, NamespaceFacts, PreflightFacts } from './finding';
 import { ManifestRequirements } from './requirements';
 import { snapshotUses } from './snapshots';
+import { SNAPSHOT_GROUP } from '../../core/manifests/kinds';
 import { KubeObject, objectNameOf } from '../../core/manifests/kube-object';
-import { SNAPSHOT_GROUP } from '../../support/model/snapshots';
 import { isNotFound, Kubectl, KubectlResult } from '../cluster/kubectl';
 import * as lists from '../cluster/lists';
 import {

@@ -15,11 +15,12 @@ import {
 import { ManifestRequirements } from './requirements';
 import { classesAfterApply, driverOf } from './storage';
 import { SUPPORTED_SYSTEMS } from '../../catalogue/systems';
+import { SNAPSHOT_GROUP } from '../../core/manifests/kinds';
 import { annotationOf, KubeObject, labelOf, namespaceOf, objectNameOf } from '../../core/manifests/kube-object';
 import { INSTANCE_LABEL } from '../../render/builtin/names';
 import { parseQuantity } from '../../render/builtin/quantity';
 import { findDefaultStorageClass } from '../../support/model/read/storage';
-import { SNAPSHOT_GROUP, SnapshotProblem, SnapshotSource, SnapshotUse } from '../../support/model/snapshots';
+import { SnapshotProblem, SnapshotSource, SnapshotUse } from '../../support/model/snapshots';
 import { valueOrUndefined } from '../cluster/lists';
 
 const DEFAULT_CLASS_ANNOTATION = 'snapshot.storage.kubernetes.io/is-default-class';

@@ -82,3 +82,6 @@ export function isStandardKind(kind: string): boolean {
 export function isClusterScoped(kind: string): boolean {
   return CLUSTER_SCOPED_KINDS.has(kind);
 }
+
+/** The API group of volume snapshots. */
+export const SNAPSHOT_GROUP = 'snapshot.storage.k8s.io';

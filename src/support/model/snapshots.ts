@@ -1,7 +1,5 @@
 import { KubeObject } from '../../core/manifests/kube-object';
 
-export const SNAPSHOT_GROUP = 'snapshot.storage.k8s.io';
-
 /** The volume snapshots that a custom resource takes or starts from. */
 export interface SnapshotUse {
   /** The volumes of which it takes snapshots. Without a name, the default class is used. */

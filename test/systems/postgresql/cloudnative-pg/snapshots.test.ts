@@ -1,4 +1,4 @@
-import { Duration, Size } from 'cdk8s';
+import { Duration, JsonPatch, Size } from 'cdk8s';
 import {
   CloudNativePg,
   DataStorage,
@@ -215,6 +215,12 @@ test('a snapshot that is left in restore is warned of, and check lets it be remo
   expect(warnings()).toContain('remove snapshot from restore');
   expect(stoppingRules(compareManifests(restored, without))).toEqual([]);
   expect(stoppingRules(compareManifests(without, restored))).toEqual(['change/ignored']);
+});
+
+test('a patch may still add snapshots to a cluster with backups', () => {
+  const { db, objects } = withSnapshots({ snapshots: undefined });
+  db.object('Cluster', 'db').addJsonPatch(JsonPatch.add('/spec/backup', { volumeSnapshot: { className: 'ebs' } }));
+  expect(objects).not.toThrow();
 });
 
 test('check stops a patch that deletes snapshots with their cluster', () => {
