@@ -2,9 +2,7 @@
 import { installRedis, REDIS_VERSION } from '../grant-histories/valkey';
 import { DATABASE_VERSIONS, installDatabases } from '../harness/local-servers';
 import { Suite } from '../harness/suite';
-import { installPostgres } from '../systems/postgresql/processes/provider';
-
-export const NEWEST_POSTGRESQL = '18.6';
+import { installPostgres, VERSIONS } from '../systems/postgresql/processes/provider';
 
 export const SETTINGS_SUITES: readonly Suite[] = [
   {
@@ -14,8 +12,8 @@ export const SETTINGS_SUITES: readonly Suite[] = [
     worlds: [],
     alone: true,
     programs: {
-      install: () => Promise.all([installDatabases(), installRedis(), installPostgres(NEWEST_POSTGRESQL)]),
-      versions: `${DATABASE_VERSIONS}, PostgreSQL ${NEWEST_POSTGRESQL}, Redis ${REDIS_VERSION}`,
+      install: () => Promise.all([installDatabases(), installRedis(), installPostgres(VERSIONS[1])]),
+      versions: `${DATABASE_VERSIONS}, PostgreSQL ${VERSIONS[1]}, Redis ${REDIS_VERSION}`,
     },
     long: true,
   },

@@ -10,8 +10,7 @@ import { UNPRIVILEGED } from '../../grant-histories/postgresql';
 import { installRedis } from '../../grant-histories/valkey';
 import { installDatabases } from '../../harness/local-servers';
 import { recorder } from '../../harness/record';
-import { installPostgres } from '../../systems/postgresql/processes/provider';
-import { NEWEST_POSTGRESQL } from '../suites';
+import { installPostgres, VERSIONS } from '../../systems/postgresql/processes/provider';
 
 const record = recorder('settings', false);
 const folder = mkdtempSync(join(tmpdir(), 'settings-'));
@@ -32,7 +31,7 @@ function aroundLimits(min: number, max: number): string[] {
 
 test.each([
   [17, installDatabases],
-  [18, () => installPostgres(NEWEST_POSTGRESQL)],
+  [18, () => installPostgres(VERSIONS[1])],
 ])('PostgreSQL %d', (major, install) =>
   record(`postgresql-${major}`, async () => {
     const [command, ...options] = [...UNPRIVILEGED, join(await install(), 'postgres'), '-D', folder, '-C', 'port'];

@@ -3,7 +3,7 @@ import { refuse } from '../guarantees/message';
 
 /* The valid values of settings that Java programs define with the class ConfigDef, as recorded from their releases. */
 
-interface ValueType {
+export interface ValueType {
   /** The valid values, in words. */
   readonly expected: string;
   accepts(value: string): boolean;
