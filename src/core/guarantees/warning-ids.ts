@@ -54,7 +54,6 @@ export const WARNINGS = {
   'pods/unmounted-volume': 'No container mounts an added volume',
   'postgresql/init-sql-durability': '`initSql` leaves a table `UNLOGGED`',
   'postgresql/io-uring': 'The default seccomp profile forbids io_uring',
-  'postgresql/leftover-snapshot': 'A cluster that is created again would start from an old volume snapshot',
   'postgresql/library-not-loaded': 'An extension needs a library that is not preloaded',
   'postgresql/missing-in-image': 'The image may lack an extension, a library or a locale',
   'postgresql/options-need-admin': 'Without `admin`, no Job applies some options',

@@ -21,7 +21,7 @@ import { checkPlan } from './render/plan-check';
 import { checkPoolSizes } from './render/pool-sizes';
 import { poolerObjects } from './render/pooler';
 import { retentionTasks } from './render/retention';
-import { checkSnapshots, oldSnapshotsTask, snapshotObjects, warnOfLeftoverSnapshot } from './render/snapshots';
+import { checkSnapshots, oldSnapshotsTask, snapshotObjects } from './render/snapshots';
 import { addValidation } from '../../../core/guarantees/validation';
 import { oncePerSynthesis } from '../../../core/manifests/write/single-validation';
 import { majorOf } from '../../../core/props/version';
@@ -53,7 +53,6 @@ export function cloudNativePgRenderer(path: string, operator: IInstalledOperator
       checkPlan(path, plan, lacksPlugin);
       checkSnapshots(path, plan, operator.version);
       warnOfRestoreWithoutSnapshots(path, plan);
-      warnOfLeftoverSnapshot(path, plan);
       registerManagingOperator(scope, operator, plan.namespaceName);
       const extensions = new Set<string>();
       const content: OperatorBehavior['content'] = (clusterPlan, declared) => {

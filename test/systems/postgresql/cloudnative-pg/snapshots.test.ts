@@ -208,11 +208,9 @@ test.each<[string, Partial<PostgresBackupOptions>, Partial<PostgresBackupOptions
   expect(JSON.stringify(findings)).toContain(words);
 });
 
-test('a snapshot that is left in restore is warned of, and check lets it be removed', () => {
+test('check lets a snapshot be removed from restore, but not added', () => {
   const without = withSnapshots({}, { restore: { ...restore, snapshot: undefined } }).objects();
-  expect(warnings()).not.toContain('leftover-snapshot');
   const restored = withSnapshots({}, { restore }).objects();
-  expect(warnings()).toContain('remove snapshot from restore');
   expect(stoppingRules(compareManifests(restored, without))).toEqual([]);
   expect(stoppingRules(compareManifests(without, restored))).toEqual(['change/ignored']);
 });

@@ -1,7 +1,7 @@
 import { join } from 'path';
 import { API_VERSION } from './names';
 import { locationFields } from './store-location';
-import { refuse, warn } from '../../../../core/guarantees/message';
+import { refuse } from '../../../../core/guarantees/message';
 import { SNAPSHOT_GROUP } from '../../../../core/manifests/kinds';
 import { TaskKind, TaskPlan, WorkloadPlan } from '../../../../core/plan';
 import { MIB } from '../../../../core/props/bytes';
@@ -61,21 +61,6 @@ export function checkSnapshots(path: string, plan: WorkloadPlan, operatorVersion
       change: shortenNameRemedy(plan, name.length - MAX_CLUSTER_NAME_LENGTH),
     });
   }
-}
-
-/**
- * Warns of a snapshot that is left in a cluster with backups. The plugin checks that the cluster's own archive is empty
- * before it restores a base backup, but has no part in the restore of a snapshot: RestoreSnapshot of the operator.
- */
-export function warnOfLeftoverSnapshot(path: string, { backup, restore }: WorkloadPlan): void {
-  if (!backup || restore?.snapshot === undefined) return;
-  warn('postgresql/leftover-snapshot', {
-    path,
-    what: 'restore.snapshot',
-    problem:
-      'if the cluster is later created again without its volumes, it serves this old data instead of refusing to start',
-    change: 'remove snapshot from restore when the cluster is Ready',
-  });
 }
 
 /** Returns the field `backup` of the Cluster. */

@@ -107,6 +107,10 @@ hand_over() {
   pods=$(list "$NAMESPACE/pods?labelSelector=cnpg.io/cluster=$CLUSTER,cnpg.io/podRole=instance")
   if [[ $pods == *"$OWNED"* ]]; then
     state='waiting: the pods of the former Cluster still exist'
+  elif [[ -z $claims && $cluster == *'"volumeSnapshots":{'* ]]; then
+    # The plugin refuses a base backup if the cluster has later ones, but has no part in the restore of a snapshot.
+    state="refused: the cluster had data, which may be newer than restore.snapshot. To restore its backups, run $DELETE_CLUSTER, and apply the program"
+    state+=" without snapshot. To start from that snapshot, run $KUBECTL delete service $SERVICE"
   elif [[ -z $claims && $cluster == *'"bootstrap":{"recovery":'* ]]; then
     api '200 404 409' DELETE "$SERVICES/$SERVICE" "{\"preconditions\":{\"uid\":\"$(field uid "$service")\"}}"
     wake_operator

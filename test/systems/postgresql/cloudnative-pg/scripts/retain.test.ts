@@ -24,7 +24,10 @@ function claim(name: string, owners: object[], role = 'replica', status = 'ready
 }
 
 function cluster(fields: object = {}, annotations: object = RETAINED): object {
-  return { metadata: { annotations, name: 'db', ownerReferences: [{ uid: 'of-parent' }], uid: CLUSTER.uid }, ...fields };
+  return {
+    metadata: { annotations, name: 'db', ownerReferences: [{ uid: 'of-parent' }], uid: CLUSTER.uid },
+    ...fields,
+  };
 }
 
 let pod: Sandbox;
@@ -154,6 +157,17 @@ describe('a Cluster that is created again', () => {
     const restoring = cluster({ spec: { bootstrap: { recovery: {} } } });
     expect(run([{ cluster: restoring, service, claims: [] }]).changes[0]).toEqual(['db-rw', 'deleted']);
     expect(run([{ cluster: restoring, service, claims: [left[0]] }])).toMatchObject({ code: 1, changes: [] });
+  });
+
+  test('does not start from a volume snapshot, which may be older than its lost data', () => {
+    const restoring = cluster({
+      spec: { bootstrap: { recovery: { volumeSnapshots: { storage: { name: 'db-1' } } } } },
+    });
+    expect(run([{ cluster: restoring, service, claims: [] }])).toMatchObject({
+      code: 1,
+      out: expect.stringContaining('may be newer than restore.snapshot'),
+      changes: [],
+    });
   });
 
   test('never gets a PVC as the primary that the operator has initialized, because the Service was deleted', () => {
