@@ -38,6 +38,6 @@ export const TASK_CLAIMS: readonly Claim[] = [
     'scale-out': 'the cluster gets a standby',
     'restart': 'both instances restart',
     'password-in-place': "the client's password is changed in place",
-    'uninstall': 'the cluster is deleted with its volumes, and the page names all objects that it leaves',
+    'uninstall': 'the cluster and then its volumes are deleted, and the page names all objects that it leaves',
   }),
 ];

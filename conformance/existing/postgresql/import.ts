@@ -122,6 +122,7 @@ class Target {
         (await api.list({ apiVersion: 'v1', kind: 'PersistentVolumeClaim', namespace })).length === 0
       );
     });
+    if (declaration.operator) api.run('delete', 'services', '-n', namespace, '-l', 'cnpg.io/cluster');
     await world.settle(declaration.operator ? declaration : { ...declaration, initializeAgain: 'volume-lost' });
   }
 }

@@ -150,7 +150,7 @@ describe('the resources of operators', () => {
     const { entityOperator, cruiseControl } = find(manifests, 'Kafka').spec;
     expect(entityOperator.template).toMatchObject({
       pod: { volumes: [volume] },
-      topicOperatorContainer: container,
+      topicOperatorContainer: { ...container, env: [{ name: 'STRIMZI_USE_FINALIZERS' }, TOKEN_RENDERED] },
       userOperatorContainer: container,
     });
     expect(cruiseControl.template).toMatchObject({ pod: { volumes: [volume] }, cruiseControlContainer: container });

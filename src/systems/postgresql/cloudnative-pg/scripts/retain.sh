@@ -24,6 +24,7 @@ set -euo pipefail
 : "${PAUSE_SECONDS:=2}"
 readonly NAMESPACE=/api/v1/namespaces/$api_namespace
 readonly CLAIMS=$NAMESPACE/persistentvolumeclaims SERVICES=$NAMESPACE/services
+# shellcheck disable=SC2153 # CLUSTER is in the environment
 readonly SERVICE=$CLUSTER-rw KUBECTL="kubectl -n $api_namespace"
 readonly DELETE_CLUSTER="$KUBECTL delete clusters.postgresql.cnpg.io $CLUSTER"
 readonly KEPT='"kind":"Namespace"' OWNED='"kind":"Cluster"'
