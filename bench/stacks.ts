@@ -4,6 +4,7 @@ import { spawnSync } from 'child_process';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { transpile, ModuleKind, ScriptTarget } from 'typescript';
+import { parseAllDocuments } from 'yaml';
 import { cpuSeconds, mediansByTurns } from './cpu-time';
 import { markdownHeader, markdownRow } from '../src/cli/command/table';
 
@@ -70,10 +71,31 @@ function synthesize(folder: string): number {
   return (user + system) / 1e6;
 }
 
-function manifestsIn(folder: string): string {
-  return readdirSync(join(folder, 'dist'))
-    .map((file) => readFileSync(join(folder, 'dist', file), 'utf8'))
-    .join('---\n');
+function filesIn(folder: string): string[] {
+  return readdirSync(join(folder, 'dist')).map((file) => readFileSync(join(folder, 'dist', file), 'utf8'));
+}
+
+/** Makes an ApiObject of each finished manifest, without the library. */
+const PLAIN_PROGRAM = `
+  const { readFileSync, writeFileSync } = require('fs');
+  const { ApiObject, App, Chart } = require('cdk8s');
+  require('cdk8s-plus-27');
+  const app = new App();
+  JSON.parse(readFileSync('files.json', 'utf8')).forEach((manifests, i) => {
+    const chart = new Chart(app, 'chart-' + i);
+    manifests.forEach((manifest, n) => new ApiObject(chart, 'object-' + n, manifest));
+  });`;
+
+/** Writes the program for the floor, which only saves its input, and the one for cdk8s alone, which synthesizes. */
+function plainProjects(scratch: string, files: string[]): string[] {
+  const manifests = JSON.stringify(files.map((text) => parseAllDocuments(text)));
+  return ["writeFileSync('out.json', readFileSync('files.json'));", 'app.synth();'].map((ending) => {
+    const folder = mkdtempSync(join(scratch, 'plain-'));
+    symlinkSync(join(ROOT, 'node_modules'), join(folder, 'node_modules'));
+    writeFileSync(join(folder, 'files.json'), manifests);
+    writeFileSync(join(folder, 'main.js'), [PLAIN_PROGRAM, ending, REPORT_USAGE].join('\n'));
+    return folder;
+  });
 }
 
 /**
@@ -107,36 +129,37 @@ export function measureStacks(
   synthesize(first);
   const baselines = charts
     ? readdirSync(charts).map((name) => join(charts, name))
-    : [chartOf(join(scratch, 'chart'), manifestsIn(first))];
+    : [chartOf(join(scratch, 'chart'), filesIn(first).join('---\n'))];
   const render = () =>
     baselines.reduce((sum, chart) => sum + cpuSeconds(scratch, 'helm', 'template', 'shop', chart), 0);
-  const start = () => cpuSeconds(first, process.execPath, '--require', 'cdk8s-plus-27', '/dev/null');
 
   const columns = [
     'stacks',
     'objects',
     'CPU seconds',
-    'of which Node.js and cdk8s start',
+    'floor',
+    'cdk8s alone',
     'Helm',
     'ratio',
-    'without that start',
+    'ratio above the floor',
   ];
   print(...markdownHeader([...columns, ...(other ? [`ratio of ${other}`] : [])], { compact: true }));
   for (const [stacks, runs] of rounds) {
     const folders = [ROOT, ...(other ? [other] : [])].map((library) => projectOf(library, stacks));
-    const [once, floor, own, ...others] = mediansByTurns(runs, [
+    synthesize(folders[0]);
+    const files = filesIn(folders[0]);
+    const [once, floor, alone, own, ...others] = mediansByTurns(runs, [
       render,
-      start,
-      ...folders.map((folder) => () => synthesize(folder)),
+      ...[...plainProjects(scratch, files), ...folders].map((folder) => () => synthesize(folder)),
     ]);
     const helm = once * stacks;
     const ratios = [own, own - floor, ...others].map((seconds) => seconds / helm);
-    const objects = manifestsIn(folders[0]).match(/^kind: /gm)!.length;
+    const objects = files.join('').match(/^kind: /gm)!.length;
     print(
       markdownRow([
         stacks,
         objects.toLocaleString('en'),
-        ...[own, floor, helm, ...ratios].map((one) => one.toFixed(2)),
+        ...[own, floor, alone, helm, ...ratios].map((one) => one.toFixed(2)),
       ]),
     );
   }
