@@ -1,7 +1,8 @@
 // Writes docs/kafka/alerts.md from the alerts and the metrics.
 import { head, row, ruleLink } from './markdown';
+import { resolveAlert } from '../src/core/metrics/alerts';
 import { ExportedMetric } from '../src/core/metrics/jmx-exporter';
-import { AlertDefinition, ALERTS, MonitoredCluster } from '../src/systems/kafka/monitoring/alerts';
+import { AlertDefinition, ALERTS, alerts, MonitoredCluster } from '../src/systems/kafka/monitoring/alerts';
 import { EXPORTED_METRICS } from '../src/systems/kafka/monitoring/metrics';
 
 /** The cluster of the examples. */
@@ -44,7 +45,7 @@ export function alertsMarkdown(): string {
     'For a cluster `events` in the namespace `orders`, with three controllers and three brokers:',
     '',
     '```promql',
-    ...ALERTS.flatMap((alert) => [`# ${alert.name}`, alert.expression(EVENTS)]),
+    ...alerts(EVENTS).flatMap((alert) => [`# ${alert.name}`, resolveAlert(alert).expression]),
     '```',
     '',
     '## Exported metrics',

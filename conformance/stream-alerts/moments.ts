@@ -5,7 +5,7 @@ import { Firing, Moment } from '../harness/watching/promtool';
 
 const CRASH_LOOPING = {
   alert: 'StreamCrashLooping',
-  summary: 'the program has kept restarting, or has made no progress after restarts, for half an hour',
+  summary: 'the program has kept restarting, or has made no progress after restarts, for 32 minutes',
 };
 const LAGGING = {
   alert: 'StreamLagging',
@@ -197,6 +197,6 @@ export const OF_PAUSE = [
   moment('it has been suspended for some hours', {}, '23h'),
   moment('it has been suspended for a day', {}, '25h', {
     alert: 'StreamSuspended',
-    summary: 'the processor has been suspended for a day: resume it before its sources delete unread records',
+    summary: 'the processor has been suspended for 1 day: resume it before its sources delete unread records',
   }),
 ];

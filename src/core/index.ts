@@ -2,7 +2,7 @@ export * from './certificates';
 export * from './flow';
 export * from './guarantees';
 export * from './metrics';
-export { ClaimAccess, Credentials, Delivery, Failure, ObjectStoreKind, ServiceMesh } from './plan';
+export { AlertSeverity, ClaimAccess, Credentials, Delivery, Failure, ObjectStoreKind, ServiceMesh } from './plan';
 export type {
   AcceptedRisk,
   ApiPermission,

@@ -1,6 +1,7 @@
 import { maturityGaps, DatedRisk, expiryRisk, maturityRisks, unconfirmedLosses } from './maturity';
 import { Need, requiredOperations, Purpose } from './needs';
-import { describeOperation, describeAnswer, describeSeconds } from './words';
+import { describeOperation, describeAnswer } from './words';
+import { describeSeconds } from '../../core/guarantees/words';
 import { Declaration } from '../../core/manifests/decision-declaration';
 import { Automation, OperationPlan } from '../../core/plan';
 import { Skill } from '../../core/props/decision';

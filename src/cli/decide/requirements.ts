@@ -1,7 +1,7 @@
 import { GivenAnswers, parseAnswers } from './answers';
 import { needsBackups } from './needs';
-import { describeAnswer, describeSeconds } from './words';
-import { formatCount } from '../../core/guarantees/words';
+import { describeAnswer } from './words';
+import { formatCount, describeSeconds } from '../../core/guarantees/words';
 import { Declaration } from '../../core/manifests/decision-declaration';
 import { Failure } from '../../core/plan';
 import { DataRole, OnCall, Skill } from '../../core/props/decision';

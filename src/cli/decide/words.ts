@@ -3,7 +3,7 @@
  * names the effect first, and has the details for engineers in parentheses.
  */
 import { joinWithConjunction, ListName, QuestionName } from './questions';
-import { formatCount } from '../../core/guarantees/words';
+import { describeSeconds, formatCount } from '../../core/guarantees/words';
 import { Failure } from '../../core/plan';
 import { Skill } from '../../core/props/decision';
 import { Answers, SystemProfile } from '../../support/decide/profile';
@@ -16,13 +16,6 @@ export const TERMS: readonly string[] = [
   'A managed service is a system that a provider runs for a fee.',
   'A zone is a data center, or a part of one, that can fail as a whole.',
 ];
-
-const UNITS = [
-  ['day', 86400],
-  ['hour', 3600],
-  ['minute', 60],
-  ['second', 1],
-] as const;
 
 /** The operations that a decision can need, by their names in the tables. */
 const OPERATION_PHRASES: Readonly<Record<string, string>> = {
@@ -160,15 +153,6 @@ export function describeOperation(name: string): string {
 /** `a machine`, `a zone`. */
 export function describeFailureDomain(failure: Failure): string {
   return failure === Failure.ZONE ? 'a zone' : 'a machine';
-}
-
-/** `64 hours`, `5 minutes and 1 second`. */
-export function describeSeconds(seconds: number): string {
-  const [unit, size] = UNITS.find(([, one]) => seconds >= one) ?? ['second', 1];
-  const [whole, rest] = [Math.floor(seconds / size), seconds % size];
-  if (rest === 0) return formatCount(whole, unit);
-  if (unit === 'day' && rest % 3600 === 0) return formatCount(seconds / 3600, 'hour');
-  return `${formatCount(whole, unit)} and ${describeSeconds(rest)}`;
 }
 
 export function capitalize(text: string): string {

@@ -66,3 +66,19 @@ export function formatMiBOrGiB(n: number): string {
 function roundToHundredths(n: number): number {
   return Math.round(n * 100) / 100;
 }
+
+const TIME_UNITS = [
+  ['day', 86400],
+  ['hour', 3600],
+  ['minute', 60],
+  ['second', 1],
+] as const;
+
+/** `64 hours`, `5 minutes and 1 second`. */
+export function describeSeconds(seconds: number): string {
+  const [unit, size] = TIME_UNITS.find(([, one]) => seconds >= one) ?? ['second', 1];
+  const [whole, rest] = [Math.floor(seconds / size), seconds % size];
+  if (rest === 0) return formatCount(whole, unit);
+  if (unit === 'day' && rest % 3600 === 0) return formatCount(seconds / 3600, 'hour');
+  return `${formatCount(whole, unit)} and ${describeSeconds(rest)}`;
+}

@@ -1,11 +1,42 @@
+import { THRESHOLD_UNITS } from './known-alerts';
 import { MIN_FREE_VOLUME_RATIO } from './thresholds';
 import { Rule } from '../guarantees/rule';
-import { AlertPlan, AlertSeverity } from '../plan';
+import { describeSeconds } from '../guarantees/words';
+import { AlertChange, AlertPlan, AlertSeverity } from '../plan';
 
 /** An alert to which `withRunbooks` adds the address of its runbook. */
 export type Alert = Omit<AlertPlan, 'runbook'>;
 
 export const MINUTE = 60;
+/** A range of this length has two scrapes at the longest interval that `Scrape` allows. */
+export const MIN_RANGE_SECONDS = 150;
+
+/** Stands for an alert's threshold in its expression and its summary. */
+export const THRESHOLD = '<threshold>';
+/** Stands for an alert's wait in its summary, such as `30 minutes`. */
+export const WAIT = '<wait>';
+
+/** Returns an alert with the program's change, and with its threshold and its wait in its texts. */
+export function resolveAlert(planned: AlertPlan, change?: AlertChange): AlertPlan {
+  const alert = { ...planned, ...change };
+  const { name, threshold = NaN, forSeconds } = alert;
+  const texts = { percent: `${Math.round(100 * threshold)} %`, duration: `${threshold} s`, count: String(threshold) };
+  return {
+    ...alert,
+    expression: alert.expression.replaceAll(THRESHOLD, String(threshold)),
+    summary: alert.summary
+      .replaceAll(THRESHOLD, texts[THRESHOLD_UNITS[name] ?? 'count'])
+      .replaceAll(WAIT, describeSeconds(forSeconds)),
+  };
+}
+
+/**
+ * Returns the PromQL for the last value of each series, also after failed scrapes. These end a series, which would
+ * restart the wait of an alert.
+ */
+export function lastKnownQuery(selector: string): string {
+  return `last_over_time(${selector}[5m])`;
+}
 
 /**
  * Returns the address of a page of the manual, such as `valkey/alerts.md`. Manifests contain it, so the page must stay.
@@ -33,8 +64,9 @@ export function volumeFillingAlert(prefix: string, pvcSelector: string, effect: 
     name: `${prefix}VolumeFilling`,
     rule: Rule.STORAGE_DURABLE.id,
     severity: AlertSeverity.WARNING,
-    expression: `${freeVolumeRatioQuery(pvcSelector)} < ${MIN_FREE_VOLUME_RATIO}`,
+    expression: `${freeVolumeRatioQuery(pvcSelector)} < ${THRESHOLD}`,
+    threshold: MIN_FREE_VOLUME_RATIO,
     forSeconds: 5 * MINUTE,
-    summary: `Less than ${MIN_FREE_VOLUME_RATIO * 100} % of {{ $labels.persistentvolumeclaim }} is free. ${effect}`,
+    summary: `Less than ${THRESHOLD} of {{ $labels.persistentvolumeclaim }} is free. ${effect}`,
   };
 }

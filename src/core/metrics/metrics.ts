@@ -1,3 +1,4 @@
+import { AlertOptions, checkAlertLabels, resolveAlertChanges } from './alert-options';
 import { PUBLISHED_AGENT } from './published-agent';
 import { Scrape } from './scrape';
 import { refuse } from '../guarantees/message';
@@ -37,6 +38,17 @@ export interface MetricsOptions {
    * @default - the engine's page in this library's documentation
    */
   readonly runbooks?: string;
+  /**
+   * Further labels of all alerts, by which Alertmanager routes them: `{ team: 'payments' }`.
+   * @default - only `namespace`, `workload`, `severity`, and the labels that name the pod or the volume
+   */
+  readonly alertLabels?: Record<string, string>;
+  /**
+   * Changes to alerts, by their names: `{ PostgresTransactionIdsOld: { enabled: false } }`. A construct ignores the
+   * alerts that it lacks, so one value can serve all systems.
+   * @default - none
+   */
+  readonly alerts?: Record<string, AlertOptions>;
 }
 
 /**
@@ -94,7 +106,7 @@ export class Metrics {
    * The engine defines the exported metrics, the alerts and their thresholds. The exporter listens on port 9404, named
    * `metrics`. Without `image`, these systems get the same from `Metrics.ofSystem()`.
    *
-   * @throws if the path is not absolute, or the namespace is not valid
+   * @throws if the path is not absolute, or the namespace, a label or a change to an alert is not valid
    */
   public static jmxExporter(options: JmxExporterOptions = {}): Metrics {
     const path = 'Metrics.jmxExporter';
@@ -133,7 +145,7 @@ export class Metrics {
    * Kafka, Kafka Streams and Cassandra get the JMX exporter, Valkey gets redis_exporter, and PostgreSQL gets
    * postgres_exporter. Flink, Spark, trainers and the pods of operators serve their metrics themselves.
    *
-   * @throws if the namespace is not valid
+   * @throws if the namespace, a label or a change to an alert is not valid
    */
   public static ofSystem(options: MetricsOptions = {}): Metrics {
     return new Metrics(resolveMetricsOptions('Metrics.ofSystem', options));
@@ -171,5 +183,9 @@ function resolveMetricsOptions(path: string, options: MetricsOptions): MetricsRe
       change: `write runbooks: ${suggestValidSpelling(runbooks, URL_WITHOUT_FRAGMENT, 'https://wiki.example.com/kafka', page)}`,
     });
   }
-  return { scrape: scrape._toPlan(), collectorNamespace, dashboard, runbooks };
+  const alerting = {
+    ...(options.alertLabels && { alertLabels: checkAlertLabels(path, options.alertLabels) }),
+    ...(options.alerts && { alertChanges: resolveAlertChanges(path, options.alerts) }),
+  };
+  return { scrape: { ...scrape._toPlan(), ...alerting }, collectorNamespace, dashboard, runbooks };
 }

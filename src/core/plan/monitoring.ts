@@ -10,7 +10,7 @@ export enum ScrapeDiscovery {
   ANNOTATIONS = 'annotations',
 }
 
-/** How metrics are collected. */
+/** How Prometheus collects the metrics, and evaluates the alerts. */
 export interface ScrapePlan {
   /** How the pods are found. */
   readonly discovery: ScrapeDiscovery;
@@ -21,6 +21,15 @@ export interface ScrapePlan {
   readonly intervalSeconds?: number;
   /** Labels of the PodMonitor and the PrometheusRule, by which a Prometheus server selects them. */
   readonly labels?: Record<string, string>;
+  /** Further labels of all alerts. */
+  readonly alertLabels?: Record<string, string>;
+  /** The program's changes to alerts, by their names. */
+  readonly alertChanges?: Record<string, AlertChange>;
+}
+
+/** The fields of an alert that the program replaces, and whether the alert exists. */
+export interface AlertChange extends Partial<Pick<AlertPlan, 'threshold' | 'forSeconds' | 'severity'>> {
+  readonly enabled?: boolean;
 }
 
 /**
@@ -31,6 +40,8 @@ export enum AlertSeverity {
   CRITICAL = 'critical',
   /** A guarantee still holds, but the next failure would break it. Act within hours. */
   WARNING = 'warning',
+  /** No action is needed. No alert has this severity by default. */
+  INFO = 'info',
 }
 
 /** An alert for a condition under which a guarantee is broken or at risk. */
@@ -44,8 +55,13 @@ export interface AlertPlan {
   readonly rule: string;
   /** How urgent it is. */
   readonly severity: AlertSeverity;
-  /** The condition, in PromQL. */
+  /** The condition, in PromQL. `THRESHOLD` stands for `threshold`. */
   readonly expression: string;
+  /**
+   * A share from 0 to 1, seconds, or a count, as `THRESHOLD_UNITS` says.
+   * @default - the condition has no value that programs can change
+   */
+  readonly threshold?: number;
   /**
    * The component whose number of pods is part of the condition. The alert is omitted if that number is set outside of
    * the program.
@@ -54,7 +70,10 @@ export interface AlertPlan {
   readonly numberOf?: string;
   /** How long the condition must hold, in seconds. */
   readonly forSeconds: number;
-  /** A one-line summary. Prometheus fills in `{{ $value }}` and `{{ $labels.x }}`. */
+  /**
+   * A one-line summary. Prometheus fills in `{{ $value }}` and `{{ $labels.x }}`. `THRESHOLD` and `WAIT` stand for
+   * `threshold` and `forSeconds` with their units.
+   */
   readonly summary: string;
   /** The URL of the runbook. */
   readonly runbook: string;

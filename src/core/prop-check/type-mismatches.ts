@@ -24,11 +24,11 @@ export function findTypeMismatches(shapes: Shapes, candidate: TypedValue): Typed
   if (type.endsWith('[]')) return Array.isArray(value) ? findInList(shapes, candidate, value) : [candidate];
   if (type.endsWith('{}')) {
     if (!isObjectLiteral(value)) return [candidate];
+    const itemType = type.slice(0, -2);
     return Object.entries(value).flatMap(([key, each]) =>
-      findTypeMismatches(shapes, { at, type: type.slice(0, -2), value: each }).map((mismatch) => ({
-        key,
-        ...mismatch,
-      })),
+      Object.hasOwn(shapes.structs, itemType)
+        ? findTypeMismatches(shapes, { at: [...at, key], type: itemType, value: each })
+        : findTypeMismatches(shapes, { at, type: itemType, value: each }).map((mismatch) => ({ key, ...mismatch })),
     );
   }
   if (!Object.hasOwn(shapes.structs, type)) return isOfType(shapes, type, value) ? [] : [candidate];

@@ -18,7 +18,7 @@ import {
   UP_MEMBERS,
 } from './metrics';
 import { Rule } from '../../core/guarantees/rule';
-import { manualPageUrl, withRunbooks } from '../../core/metrics/alerts';
+import { lastKnownQuery, manualPageUrl, THRESHOLD, WAIT, withRunbooks } from '../../core/metrics/alerts';
 import { MIN_FREE_CASSANDRA_VOLUME_RATIO } from '../../core/metrics/thresholds';
 import {
   javaAgentOption,
@@ -82,6 +82,8 @@ function alerts(request: PlanRequest, runbooks: string): AlertPlan[] {
   const series = seriesSelector(request);
   const claims = `{namespace="${namespaceName}", persistentvolumeclaim=~"data-${name}-${NODE}-[0-9]+"}`;
   const members = `{namespace="${namespaceName}", statefulset="${name}-${NODE}"}`;
+  // A new pod of kube-state-metrics starts new series.
+  const podCount = (metric: string) => `max(${lastKnownQuery(`kube_statefulset_${metric}${members}`)})`;
   const alert = (
     title: string,
     rule: Rule,
@@ -89,11 +91,13 @@ function alerts(request: PlanRequest, runbooks: string): AlertPlan[] {
     minutes: number,
     expression: string,
     summary: string,
+    threshold?: number,
   ): AlertPlan => ({
     name: `Cassandra${title}`,
     rule: rule.id,
     severity,
     expression,
+    ...(threshold !== undefined && { threshold }),
     forSeconds: minutes * MINUTE,
     summary,
     runbook: `${runbooks}#cassandra${title.toLowerCase()}`,
@@ -123,8 +127,8 @@ function alerts(request: PlanRequest, runbooks: string): AlertPlan[] {
       Rule.DISRUPTION_BUDGET,
       WARNING,
       6 * 60,
-      `kube_statefulset_status_replicas_ready${members} < kube_statefulset_replicas${members}`,
-      'a pod has not been Ready for six hours, and blocks drains of nodes',
+      `${podCount('status_replicas_ready')} < ${podCount('replicas')}`,
+      `a pod has not been Ready for ${WAIT}, and blocks drains of nodes`,
     ),
     alert(
       'Timeouts',
@@ -147,24 +151,26 @@ function alerts(request: PlanRequest, runbooks: string): AlertPlan[] {
       Rule.REPLICATION_COPIES,
       WARNING,
       30,
-      `max(${series(UNREPAIRED_SECONDS)}) > ${7 * DAY} or max(${series(UNREPAIRED_SECONDS)}) == 0`,
-      'a member was not repaired for a week, or no repairs are scheduled: after ten days deleted rows can come back',
+      `max(${series(UNREPAIRED_SECONDS)}) > ${THRESHOLD} or max(${series(UNREPAIRED_SECONDS)}) == 0`,
+      'the repair of a member is overdue, or no repairs are scheduled: after ten days deleted rows can come back',
+      7 * DAY,
     ),
     alert(
       'RepairFailing',
       Rule.REPLICATION_COPIES,
       WARNING,
       2 * 24 * 60,
-      `${series(FAILED_RANGES)} > 0`,
-      'the repairs of {{ $labels.pod }} have failed for two days: after ten days deleted rows can come back',
+      `${lastKnownQuery(series(FAILED_RANGES))} > 0`,
+      `the repairs of {{ $labels.pod }} have failed for ${WAIT}: after ten days deleted rows can come back`,
     ),
     alert(
       'VolumeFilling',
       Rule.STORAGE_DURABLE,
       WARNING,
       30,
-      `kubelet_volume_stats_available_bytes${claims} / kubelet_volume_stats_capacity_bytes${claims} < ${MIN_FREE_CASSANDRA_VOLUME_RATIO}`,
+      `kubelet_volume_stats_available_bytes${claims} / kubelet_volume_stats_capacity_bytes${claims} < ${THRESHOLD}`,
       '{{ $labels.persistentvolumeclaim }} has {{ $value | humanizePercentage }} free: compactions need room to rewrite tables',
+      MIN_FREE_CASSANDRA_VOLUME_RATIO,
     ),
     ...withRunbooks([certificateNotRenewedAlert('Cassandra', request, [NODE, MANAGEMENT])], runbooks),
     alert(

@@ -3,7 +3,7 @@ import { METRICS_PORT_NAME } from './ports';
 import { PROCESSOR_LABEL } from './settings';
 import { refuse } from '../../core/guarantees/message';
 import { Rule } from '../../core/guarantees/rule';
-import { manualPageUrl } from '../../core/metrics/alerts';
+import { manualPageUrl, THRESHOLD } from '../../core/metrics/alerts';
 import { MetricsRequest } from '../../core/metrics/metrics';
 import { warnOfMissingDashboard } from '../../core/metrics/panels';
 import { AlertPlan, AlertSeverity, ComponentPlan, MonitoringPlan } from '../../core/plan';
@@ -64,6 +64,7 @@ function alerts(request: StreamRequest, components: ComponentPlan[], runbooks = 
     rule: rule.id,
     runbook: `${runbooks}#${definition.name.toLowerCase()}`,
   });
+  const completed = series('job_numberOfCompletedCheckpoints');
   const windowSeconds = Math.max(10 * MINUTE, MISSED_CHECKPOINTS * (checkpointSeconds ?? 0));
   return [
     alert(
@@ -87,10 +88,11 @@ function alerts(request: StreamRequest, components: ComponentPlan[], runbooks = 
           `increase(${series('job_numRestarts')}[${HALF_AN_HOUR}s])`,
           `resets(${series('job_runningTime')}[${HALF_AN_HOUR}s])`,
         ]
-          .map((restarts) => `sum(${restarts}) >= ${RESTART_THRESHOLD}`)
+          .map((restarts) => `sum(${restarts}) >= ${THRESHOLD}`)
           .join(' or '),
+        threshold: RESTART_THRESHOLD,
         forSeconds: MINUTE,
-        summary: `the job restarted at least ${RESTART_THRESHOLD} times in half an hour`,
+        summary: `the job restarted at least ${THRESHOLD} times in half an hour`,
       },
       Rule.AVAILABILITY_PAUSE,
     ),
@@ -101,10 +103,11 @@ function alerts(request: StreamRequest, components: ComponentPlan[], runbooks = 
             {
               name: 'FlinkCheckpointsMissing',
               severity: AlertSeverity.CRITICAL,
-              // each leader counts from its own start
-              expression: `max(increase(${series('job_numberOfCompletedCheckpoints')}[${windowSeconds}s])) == 0`,
+              // Each leader counts from its own start. A job that is younger than the range has missed nothing yet.
+              expression: `max(increase(${completed}[${THRESHOLD}s])) == 0 and on () ${completed} offset ${THRESHOLD}s`,
+              threshold: windowSeconds,
               forSeconds: 2 * MINUTE,
-              summary: `no checkpoint in ${windowSeconds} s: a failure loses all work since the last one`,
+              summary: `no checkpoint in ${THRESHOLD}: a failure loses all work since the last one`,
             },
             Rule.CHECKPOINT_DURABLE,
           ),
@@ -112,9 +115,10 @@ function alerts(request: StreamRequest, components: ComponentPlan[], runbooks = 
             {
               name: 'FlinkCheckpointsFailing',
               severity: AlertSeverity.WARNING,
-              expression: `sum(increase(${series('job_numberOfFailedCheckpoints')}[${Math.max(HALF_AN_HOUR, windowSeconds)}s])) >= ${FAILED_CHECKPOINT_THRESHOLD}`,
+              expression: `sum(increase(${series('job_numberOfFailedCheckpoints')}[${Math.max(HALF_AN_HOUR, windowSeconds)}s])) >= ${THRESHOLD}`,
+              threshold: FAILED_CHECKPOINT_THRESHOLD,
               forSeconds: MINUTE,
-              summary: `at least ${FAILED_CHECKPOINT_THRESHOLD} checkpoints failed in ${Math.max(HALF_AN_HOUR, windowSeconds)} s`,
+              summary: `at least ${THRESHOLD} checkpoints failed in ${Math.max(HALF_AN_HOUR, windowSeconds)} s`,
             },
             Rule.CHECKPOINT_DURABLE,
           ),

@@ -1,7 +1,7 @@
 import { DRIVER, UI_PORT_NAME } from './identity';
 import { refuse } from '../../core/guarantees/message';
 import { Rule } from '../../core/guarantees/rule';
-import { manualPageUrl } from '../../core/metrics/alerts';
+import { manualPageUrl, THRESHOLD, WAIT } from '../../core/metrics/alerts';
 import { failedJobsCondition, failedCronJobCondition, missedScheduleCondition } from '../../core/metrics/job-outcomes';
 import { MetricsRequest } from '../../core/metrics/metrics';
 import { warnOfMissingDashboard } from '../../core/metrics/panels';
@@ -63,7 +63,7 @@ export function batchMonitoring(request: BatchRequest): MonitoringPlan | undefin
       severity: WARNING,
       expression: `max by (pod) (kube_pod_status_phase{${driverMatchers}, phase="Pending"}) == 1`,
       forSeconds: HALF_AN_HOUR,
-      summary: 'the driver {{ $labels.pod }} has been pending for 30 minutes',
+      summary: `the driver {{ $labels.pod }} has been pending for ${WAIT}`,
     },
     stalledAlert(driverMatchers),
   ]);
@@ -116,29 +116,30 @@ export function streamMonitoring(request: StreamRequest): MonitoringPlan | undef
   const driverMatchers = `namespace="${namespaceName}", pod=~"${name}-${DRIVER}(-0)?"`;
   // Each active query has this gauge, with the milliseconds of its last micro-batch.
   const latency = `max(${queryGaugeSeries('latency', driverMatchers)})`;
-  const slowSeconds = Math.max(MINUTE, 2 * checkpointSeconds);
   return monitoring(path, metrics, [
     {
       name: 'SparkStreamNotRunning',
       severity: CRITICAL,
       expression: `absent(${latency})`,
       forSeconds: 10 * MINUTE,
-      summary: 'no query has run for 10 minutes',
+      summary: `no query has run for ${WAIT}`,
     },
     {
       name: 'SparkStreamRestarting',
       severity: CRITICAL,
       // Kubernetes restarts the container, and the operator replaces the pod
       expression:
-        `max(changes(kube_pod_container_status_restarts_total{${driverMatchers}}[30m])) >= ${RESTART_THRESHOLD} ` +
-        `or changes(max(kube_pod_created{${driverMatchers}})[30m:1m]) >= ${RESTART_THRESHOLD}`,
+        `max(changes(kube_pod_container_status_restarts_total{${driverMatchers}}[30m])) >= ${THRESHOLD} ` +
+        `or changes(max(kube_pod_created{${driverMatchers}})[30m:1m]) >= ${THRESHOLD}`,
+      threshold: RESTART_THRESHOLD,
       forSeconds: 0,
       summary: 'the driver restarted {{ $value }} times in 30 minutes',
     },
     {
       name: 'SparkStreamSlow',
       severity: WARNING,
-      expression: `${latency} / 1000 > ${slowSeconds}`,
+      expression: `${latency} / 1000 > ${THRESHOLD}`,
+      threshold: Math.max(MINUTE, 2 * checkpointSeconds),
       forSeconds: HALF_AN_HOUR,
       summary: `a micro-batch takes {{ $value }} s, expected one every ${checkpointSeconds} s`,
     },
@@ -209,7 +210,7 @@ function stalledAlert(driverMatchers: string): Alert {
       `max by (pod) (changes(${series('appStatus_tasks_completedTasks_Count')}[150s])) == 0 ` +
       `and max by (pod) (${series('DAGScheduler_job_activeJobs_Value')}) > 0`,
     forSeconds: HALF_AN_HOUR,
-    summary: '{{ $labels.pod }} has completed no task in 30 minutes',
+    summary: `{{ $labels.pod }} has completed no task in ${WAIT}`,
   };
 }
 

@@ -2,7 +2,7 @@ import { exporterSeries } from './exporter';
 import { PLAIN, SERVER } from './identity';
 import { ValkeyEviction } from './valkey-options';
 import { Rule } from '../../core/guarantees/rule';
-import { Alert, MINUTE, volumeFillingAlert } from '../../core/metrics/alerts';
+import { Alert, MINUTE, THRESHOLD, volumeFillingAlert } from '../../core/metrics/alerts';
 import { AlertSeverity, WorkloadPlan } from '../../core/plan';
 
 /*
@@ -116,8 +116,8 @@ function replicaMissingAlert(plan: WorkloadPlan): Alert {
 }
 
 /**
- * Returns the alert for a replica that lacks writes older than a minute. The lag that the primary reports is only the
- * time since a replica's last answer, however little it has applied. So this compares offsets.
+ * Returns the alert for a replica that lacks older writes. The lag that the primary reports is only the time
+ * since a replica's last answer, however little it has applied. So this compares offsets.
  */
 function replicaBehindAlert(plan: WorkloadPlan): Alert {
   const applied = exporterSeries(plan, 'redis_connected_slave_offset_bytes', 'slave_state="online"');
@@ -125,9 +125,10 @@ function replicaBehindAlert(plan: WorkloadPlan): Alert {
     name: 'ValkeyReplicaBehind',
     rule: Rule.REPLICATION_COPIES.id,
     severity: WARNING,
-    expression: `max by (pod, slave_ip) (${applied}) < on (pod) group_left max by (pod) (${exporterSeries(plan, 'redis_master_repl_offset')} offset 1m)`,
+    expression: `max by (pod, slave_ip) (${applied}) < on (pod) group_left max by (pod) (${exporterSeries(plan, 'redis_master_repl_offset')} offset ${THRESHOLD}s)`,
+    threshold: MINUTE,
     forSeconds: 5 * MINUTE,
-    summary: '{{ $labels.slave_ip }} lacks writes that are older than a minute.',
+    summary: `{{ $labels.slave_ip }} lacks writes that are older than ${THRESHOLD}.`,
   };
 }
 
@@ -136,14 +137,15 @@ function memoryFillingAlert(plan: WorkloadPlan): Alert {
     name: 'ValkeyMemoryFilling',
     rule: Rule.AVAILABILITY_PAUSE.id,
     severity: WARNING,
-    expression: `max(${usedMemoryRatio(plan)}) > 0.9`,
+    expression: `max(${usedMemoryRatio(plan)}) > ${THRESHOLD}`,
+    threshold: 0.9,
     forSeconds: 5 * MINUTE,
     summary: 'The servers use {{ $value | humanizePercentage }} of maxmemory, and refuse writes when it is full.',
   };
 }
 
 /**
- * Returns the alert for a server that uses 80% of the connections that one port allows. The proxies give each of their
+ * Returns the alert for a server that uses most of the connections that one port allows. The proxies give each of their
  * ports an equal share of `maxclients` (scripts/proxy.sh), and all clients may use the same port.
  */
 function connectionsNearLimitAlert(plan: WorkloadPlan): Alert {
@@ -152,7 +154,8 @@ function connectionsNearLimitAlert(plan: WorkloadPlan): Alert {
     name: 'ValkeyConnectionsNearLimit',
     rule: Rule.AVAILABILITY_PAUSE.id,
     severity: WARNING,
-    expression: `max by (pod) (${exporterSeries(plan, 'redis_connected_clients')} / ${exporterSeries(plan, 'redis_max_clients')}) > ${0.8 / ports}`,
+    expression: `max by (pod) (${exporterSeries(plan, 'redis_connected_clients')} / ${exporterSeries(plan, 'redis_max_clients')}) > ${THRESHOLD}${ports > 1 ? ` / ${ports}` : ''}`,
+    threshold: 0.8,
     forSeconds: 5 * MINUTE,
     summary: '{{ $labels.pod }} uses {{ $value | humanizePercentage }} of maxclients.',
   };

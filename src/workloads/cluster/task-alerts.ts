@@ -1,5 +1,5 @@
 import { Rule } from '../../core/guarantees/rule';
-import { Alert, MINUTE } from '../../core/metrics/alerts';
+import { Alert, MINUTE, THRESHOLD } from '../../core/metrics/alerts';
 import { failedJobsCondition, failedCronJobCondition, missedScheduleCondition } from '../../core/metrics/job-outcomes';
 import { AlertSeverity, BackupPlan, TaskKind, WorkloadPlan } from '../../core/plan';
 import { BACKUP_TASK, DRILL_TASK } from '../../render/backup-schedules';
@@ -81,15 +81,15 @@ export function maxBackupAgeSeconds({ guarantees }: WorkloadPlan, { losesSeconds
 }
 
 function backupOldAlert(prefix: string, plan: WorkloadPlan, backup: BackupPlan): Alert {
-  const seconds = maxBackupAgeSeconds(plan, backup);
   return {
     name: `${prefix}BackupOld`,
     rule: Rule.RECOVERY_PROVIDED.id,
     severity: plan.guarantees.recoveryPointSeconds === undefined ? AlertSeverity.WARNING : AlertSeverity.CRITICAL,
-    expression: `${backupAgeQuery(plan)} > ${seconds}`,
+    expression: `${backupAgeQuery(plan)} > ${THRESHOLD}`,
+    threshold: maxBackupAgeSeconds(plan, backup),
     // for the start of the backup's pod, and for a restart of kube-state-metrics
     forSeconds: 5 * MINUTE,
-    summary: `There is no backup of the last ${seconds} s, or kube-state-metrics reports none.`,
+    summary: `There is no backup of the last ${THRESHOLD}, or kube-state-metrics reports none.`,
   };
 }
 

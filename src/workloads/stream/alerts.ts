@@ -1,4 +1,5 @@
 import { Rule } from '../../core/guarantees/rule';
+import { MIN_RANGE_SECONDS, MINUTE, WAIT } from '../../core/metrics/alerts';
 import { AlertPlan, AlertSeverity } from '../../core/plan';
 
 /*
@@ -8,10 +9,6 @@ import { AlertPlan, AlertSeverity } from '../../core/plan';
 
 /** An alert to which the system adds the address of its runbook. */
 export type StreamAlert = Omit<AlertPlan, 'runbook'>;
-
-const MINUTE = 60;
-/** A range of this length has at least two scrapes. */
-const MIN_RANGE_SECONDS = 150;
 
 /**
  * Returns the alert for `maxLag`.
@@ -53,7 +50,7 @@ export function crashLoopingAlert(restarts: (range: string) => string, withoutPr
     severity: AlertSeverity.CRITICAL,
     expression: `${restarts('15m')} > 0 or (${restarts('3h')} >= 2 and ${withoutProgress})`,
     forSeconds: 32 * MINUTE,
-    summary: 'the program has kept restarting, or has made no progress after restarts, for half an hour',
+    summary: `the program has kept restarting, or has made no progress after restarts, for ${WAIT}`,
   };
 }
 
@@ -68,7 +65,7 @@ export function suspendedAlert(runbooks: string): AlertPlan {
     severity: AlertSeverity.WARNING,
     expression: 'vector(1)',
     forSeconds: 24 * 60 * MINUTE,
-    summary: 'the processor has been suspended for a day: resume it before its sources delete unread records',
+    summary: `the processor has been suspended for ${WAIT}: resume it before its sources delete unread records`,
     runbook: `${runbooks}#streamsuspended`,
   };
 }

@@ -2,7 +2,7 @@ import { describeLostNodeCost } from './cost';
 import { NVIDIA_GPU_RESOURCE } from './workers';
 import { refuse } from '../../core/guarantees/message';
 import { Rule } from '../../core/guarantees/rule';
-import { manualPageUrl } from '../../core/metrics/alerts';
+import { lastKnownQuery, manualPageUrl, THRESHOLD, WAIT } from '../../core/metrics/alerts';
 import { failedJobsCondition, failedCronJobCondition, missedScheduleCondition } from '../../core/metrics/job-outcomes';
 import { Metrics } from '../../core/metrics/metrics';
 import { AlertPlan, AlertSeverity, Audience, PanelKind, PanelPlan, WorkloadPlan } from '../../core/plan';
@@ -21,7 +21,6 @@ const HALF_AN_HOUR = 30 * MINUTE;
 const HOUR = 60 * MINUTE;
 /** Longer than a new node with a large image usually needs. */
 const MAX_NODE_START_SECONDS = 15 * MINUTE;
-const IDLE_PERCENT = 5;
 /** Kubernetes shortens a longer name of a Job in the names of its pods, which also contain an index and a suffix. */
 const MAX_POD_PREFIX_LENGTH = 50;
 
@@ -113,17 +112,17 @@ function alerts(plan: WorkloadPlan, { gauge, podCount, inPhase, gpuUtilization, 
   } = plan;
   const checkpointSeconds = group?.progress?.everySeconds;
   const minPods = sweep ? 1 : (ranks?.elastic?.minReplicas ?? replicas);
-  // The second part ends the alert with the pod. The range is longer than two scrapes.
-  const unchanged = (name: string) => `${aggregation}(changes(${gauge(name)}[150s]) and ${gauge(name)}) == 0`;
+  const lastKnown = (name: string) => `${aggregation}(${lastKnownQuery(gauge(name))})`;
   const podSuffix = sweep ? ' in {{ $labels.pod }}' : '';
   const staleSeconds = Math.max(10 * MINUTE, 2 * (checkpointSeconds ?? 0) + (termination?.stopSeconds ?? 0));
   return [
     {
       name: 'TrainingStalled',
       rule: Rule.AVAILABILITY_PAUSE.id,
-      expression: unchanged('step'),
+      // The second part ends the alert with the pod. The range is longer than two scrapes.
+      expression: `${aggregation}(changes(${gauge('step')}[150s]) and ${gauge('step')}) == 0`,
       forSeconds: HALF_AN_HOUR,
-      summary: `no step in 30 minutes${podSuffix}`,
+      summary: `no step in ${WAIT}${podSuffix}`,
     },
     {
       name: 'TrainingProgressMissing',
@@ -141,7 +140,7 @@ function alerts(plan: WorkloadPlan, { gauge, podCount, inPhase, gpuUtilization, 
       rule: Rule.AVAILABILITY_PAUSE.id,
       expression: `${podCount('Pending')} > 0 and ${podCount('Running')} == 0`,
       forSeconds: HOUR,
-      summary: 'pods have been pending for an hour, and none runs',
+      summary: `pods have been pending for ${WAIT}, and none runs`,
     },
     ...failureAlerts(plan),
     ...(checkpointSeconds === undefined
@@ -150,10 +149,10 @@ function alerts(plan: WorkloadPlan, { gauge, podCount, inPhase, gpuUtilization, 
           {
             name: 'TrainingCheckpointStale',
             rule: Rule.CHECKPOINT_DURABLE.id,
-            // a trainer that has not begun has no work to save
-            expression: `${unchanged('checkpoint_step')} and ${aggregation}(${gauge('step')}) > ${aggregation}(${gauge('checkpoint_step')})`,
+            // A trainer that has not begun has no work to save.
+            expression: `${aggregation}(changes(${gauge('checkpoint_step')}[5m])) == 0 and ${lastKnown('step')} > ${lastKnown('checkpoint_step')}`,
             forSeconds: staleSeconds,
-            summary: `no checkpoint in ${staleSeconds} s${podSuffix}, expected one every ${checkpointSeconds} s`,
+            summary: `no checkpoint in ${WAIT}${podSuffix}, expected one every ${checkpointSeconds} s`,
           },
         ]),
     ...(minPods < 2
@@ -173,9 +172,10 @@ function alerts(plan: WorkloadPlan, { gauge, podCount, inPhase, gpuUtilization, 
           {
             name: 'TrainingAcceleratorsIdle',
             rule: Rule.AVAILABILITY_PAUSE.id,
-            expression: `${gpuUtilization} < ${IDLE_PERCENT}`,
+            expression: `${gpuUtilization} < 100 * ${THRESHOLD}`,
+            threshold: 0.05,
             forSeconds: HALF_AN_HOUR,
-            summary: `a GPU of {{ $labels.pod }} was less than ${IDLE_PERCENT}% busy for 30 minutes`,
+            summary: `a GPU of {{ $labels.pod }} was less than ${THRESHOLD} busy for ${WAIT}`,
           },
         ]),
   ];

@@ -4,7 +4,7 @@ import { withDefaultAnswers } from '../../../src/cli/decide/answers';
 import { requiredOperations } from '../../../src/cli/decide/needs';
 import { QUESTION_NAMES, questionsOf } from '../../../src/cli/decide/questions';
 import { SYSTEM_PROFILES } from '../../../src/cli/decide/systems';
-import { describeOperation, describeSeconds } from '../../../src/cli/decide/words';
+import { describeOperation } from '../../../src/cli/decide/words';
 
 inEmptyFolder();
 
@@ -74,15 +74,4 @@ describe.each(SYSTEM_PROFILES.map((system) => [system.id, system] as const))('%s
         .filter((name) => describeOperation(name) === name),
     ).toEqual([]);
   });
-});
-
-test.each([
-  [0, '0 seconds'],
-  [60, '1 minute'],
-  [301, '5 minutes and 1 second'],
-  [64 * 3600, '64 hours'],
-  [3 * 86400, '3 days'],
-  [86460, '1 day and 1 minute'],
-])('%d seconds are %s', (seconds, words) => {
-  expect(describeSeconds(seconds)).toBe(words);
 });

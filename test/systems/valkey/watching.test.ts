@@ -1,6 +1,7 @@
 import { Duration, Size } from 'cdk8s';
 import { sessions } from './sessions';
 import { DataStorage, Metrics, ObjectStore, Risk, Rule, ValkeyClusterProps, ValkeyEviction } from '../../../src';
+import { resolveAlert } from '../../../src/core/metrics/alerts';
 
 const metrics = Metrics.ofSystem({ collectorNamespace: 'watch' });
 const storage = DataStorage.persistent(Size.gibibytes(4));
@@ -70,7 +71,9 @@ test.each<[string, Partial<ValkeyClusterProps>, string[]]>([
 test('a cluster with backups has an alert for a backup of its CronJob that is older than recoveryPoint', () => {
   const backup = { store: ObjectStore.s3({ bucket: 'shop-backups' }) };
   const { cache, find } = sessions({ metrics, storage, backup, guarantees: { recoveryPoint: Duration.hours(2) } });
-  const { expression, severity } = cache._plan.monitoring!.alerts.find(({ name }) => name === 'ValkeyBackupOld')!;
+  const { expression, severity } = resolveAlert(
+    cache._plan.monitoring!.alerts.find(({ name }) => name === 'ValkeyBackupOld')!,
+  );
   expect(find('CronJob', /owner_name="([^"]+)"/.exec(expression)![1])).toBeDefined();
   expect([expression.split(' > ').at(-1), severity]).toEqual(['7200', 'critical']);
 });
@@ -78,10 +81,8 @@ test('a cluster with backups has an alert for a backup of its CronJob that is ol
 test('with two ports behind the proxies, the alert for connections fires before one port has used its half', () => {
   const plaintext = { acceptsPlaintext: true, acceptedRisks: [Risk.accept(Rule.SECURITY_ENCRYPTED, 'an old client')] };
   const limit = (props: Partial<ValkeyClusterProps>) =>
-    alertsOf(props)
-      .find(({ name }) => name === 'ValkeyConnectionsNearLimit')!
-      .expression.split(' > ')[1];
-  expect([{}, plaintext, { ...plaintext, replicas: 1 }].map(limit)).toEqual(['0.8', '0.4', '0.8']);
+    resolveAlert(alertsOf(props).find(({ name }) => name === 'ValkeyConnectionsNearLimit')!).expression.split(' > ')[1];
+  expect([{}, plaintext, { ...plaintext, replicas: 1 }].map(limit)).toEqual(['0.8', '0.8 / 2', '0.8']);
 });
 
 test('the exporter for Java is refused', () => {

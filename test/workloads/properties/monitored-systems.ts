@@ -159,7 +159,7 @@ const SYSTEMS: [string, Declare, object[], [boolean, boolean?]][] = [
   ],
 ];
 
-function synthesize(declare: Declare, props: object) {
+export function synthesize(declare: Declare, props: object) {
   const app = new App();
   Platform.eks({ region: 'eu-central-1', zones, storageClass: 'gp3', kubernetesVersion: '1.34' }).applyTo(app);
   const chart = new Chart(app, 'shop', { namespace: 'shop' });

@@ -789,7 +789,7 @@ describe('metrics', () => {
     const rare = declare({ metrics, checkpointEvery: Duration.hours(1) }).processor._plan.monitoring!.alerts.find(
       ({ name }) => name === 'FlinkCheckpointsMissing',
     )!;
-    expect(rare.expression).toContain('[18000s]');
+    expect(rare.threshold).toBe(18000);
   });
 });
 

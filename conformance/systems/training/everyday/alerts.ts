@@ -80,9 +80,9 @@ const moment = (what: string, series: Series, at: string, ...firing: Firing[]): 
 const idle = {
   alert: 'TrainingAcceleratorsIdle',
   labels: { pod: SECOND },
-  summary: `a GPU of ${SECOND} was less than 5% busy for 30 minutes`,
+  summary: `a GPU of ${SECOND} was less than 5 % busy for 30 minutes`,
 };
-const STALE = 'no checkpoint in 1220 s',
+const STALE = 'no checkpoint in 20 minutes and 20 seconds',
   EVERY = 'expected one every 600 s';
 
 const OF_GANG = [
@@ -115,7 +115,7 @@ const OF_GANG = [
   moment('all pods are pending for a while', phases(FIRST, NEVER, ALWAYS), '50m'),
   moment('all pods stay pending', phases(FIRST, NEVER, ALWAYS), '65m', {
     alert: 'TrainingNotStarting',
-    summary: 'pods have been pending for an hour, and none runs',
+    summary: 'pods have been pending for 1 hour, and none runs',
   }),
   moment('another run has failed', failed(`${JOB}-r10-node`), '10m'),
   moment('the job has failed', failed(NAME), '10m', {

@@ -16,7 +16,8 @@ import { joinWithConjunction } from '../questions';
 import { AnswerOrigin, DecisionReport } from '../report';
 import { REACTION_SECONDS } from '../requirements';
 import { shortVerdict } from '../text';
-import { capitalize, describeOperation, TERMS, describeSeconds } from '../words';
+import { capitalize, describeOperation, TERMS } from '../words';
+import { describeSeconds } from '../../../core/guarantees/words';
 
 const ORIGIN_LABELS: Readonly<Record<AnswerOrigin, string>> = {
   assumed: 'assumed',

@@ -2,6 +2,7 @@ import { PROMETHEUS_OPERATOR_API, prometheusMetadata } from './pod-monitor';
 import type * as k8s from '../../../core/manifests/k8s';
 import { markForeignTemplate } from '../../../core/manifests/write/foreign-templates';
 import { embeddedYaml } from '../../../core/manifests/write/yaml-quoting';
+import { resolveAlert } from '../../../core/metrics/alerts';
 import { AlertPlan, MonitoringPlan, ScrapeDiscovery, WorkloadPlan } from '../../../core/plan';
 import { Manifest, objectMetadata } from '../manifest';
 import { partName } from '../names';
@@ -11,19 +12,24 @@ function formatPrometheusDuration(seconds: number): string {
   return seconds % 60 === 0 ? `${seconds / 60}m` : `${seconds}s`;
 }
 
-function alertRule(plan: WorkloadPlan, alert: AlertPlan): object {
+function alertRule(plan: WorkloadPlan, alert: AlertPlan, labels?: Record<string, string>): object {
   return {
     alert: alert.name,
     expr: alert.expression,
     ...(alert.forSeconds > 0 && { for: formatPrometheusDuration(alert.forSeconds) }),
     // aggregating expressions drop all labels, so the labels that identify the workload are added again
-    labels: { namespace: plan.namespaceName, severity: alert.severity, workload: plan.name },
+    labels: { ...labels, namespace: plan.namespaceName, severity: alert.severity, workload: plan.name },
     annotations: { rule: alert.rule, runbook_url: alert.runbook, summary: markForeignTemplate(alert.summary) },
   };
 }
 
-function ruleGroups(plan: WorkloadPlan, { alerts }: MonitoringPlan): object[] {
-  return [{ name: `${plan.namespaceName}/${plan.name}`, rules: alerts.map((alert) => alertRule(plan, alert)) }];
+/** The group stays if the program turns all its alerts off, because a tool that does not prune would keep them. */
+function ruleGroups(plan: WorkloadPlan, { alerts, scrape }: MonitoringPlan): object[] {
+  const { alertLabels, alertChanges = {} } = scrape;
+  const rules = alerts
+    .filter(({ name }) => alertChanges[name]?.enabled !== false)
+    .map((alert) => alertRule(plan, resolveAlert(alert, alertChanges[alert.name]), alertLabels));
+  return [{ name: `${plan.namespaceName}/${plan.name}`, rules }];
 }
 
 /**

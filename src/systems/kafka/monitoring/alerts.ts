@@ -1,4 +1,4 @@
-import { manualPageUrl } from '../../../core/metrics/alerts';
+import { manualPageUrl, THRESHOLD } from '../../../core/metrics/alerts';
 import { MIN_FREE_VOLUME_RATIO } from '../../../core/metrics/thresholds';
 import { BROKER } from '../identity';
 import {
@@ -53,6 +53,7 @@ export interface AlertDefinition {
   readonly rule: Rule;
   readonly severity: AlertSeverity;
   readonly forSeconds: number;
+  readonly threshold?: number;
   readonly summary: string;
   /** The reason for the threshold and the duration, or its source. */
   readonly why: string;
@@ -241,7 +242,8 @@ export const ALERTS: readonly AlertDefinition[] = [
     forSeconds: LONGER_THAN_MAINTENANCE,
     summary: 'only {{ $value | humanizePercentage }} of {{ $labels.persistentvolumeclaim }} are free',
     why: "15 %, as in kubernetes-mixin (storage_alerts; without its forecast) and in Strimzi's example rules: time to enlarge the PVC or shorten retention",
-    expression: (cluster) => `${freeSpaceRatio(cluster)} < ${MIN_FREE_VOLUME_RATIO}`,
+    expression: (cluster) => `${freeSpaceRatio(cluster)} < ${THRESHOLD}`,
+    threshold: MIN_FREE_VOLUME_RATIO,
   },
   {
     name: 'KafkaVolumeFull',
@@ -251,7 +253,8 @@ export const ALERTS: readonly AlertDefinition[] = [
     summary:
       'only {{ $value | humanizePercentage }} of {{ $labels.persistentvolumeclaim }} are free: a member whose disk is full stops, and with an operator its restart can delete data',
     why: '3 % for a minute, as in kubernetes-mixin (storage_alerts)',
-    expression: (cluster) => `${freeSpaceRatio(cluster)} < 0.03`,
+    expression: (cluster) => `${freeSpaceRatio(cluster)} < ${THRESHOLD}`,
+    threshold: 0.03,
   },
   {
     name: 'KafkaMetadataLag',
@@ -265,8 +268,9 @@ export const ALERTS: readonly AlertDefinition[] = [
       'silent before it is fenced (broker.session.timeout.ms, 9000). A start that reads the whole log again takes less than five minutes',
     expression: (cluster) =>
       [CONTROLLER_LAG, BROKER_LAG]
-        .map((metric) => `${clusterSeries(metric, cluster)} > ${MAX_METADATA_LAG_MS}`)
+        .map((metric) => `${clusterSeries(metric, cluster)} > 1000 * ${THRESHOLD}`)
         .join(' or '),
+    threshold: MAX_METADATA_LAG_MS / 1000,
   },
   {
     name: 'KafkaMetadataErrors',
@@ -334,6 +338,7 @@ export function alerts(cluster: MonitoredCluster, runbooks = RUNBOOKS): AlertPla
     rule: alert.rule.id,
     severity: alert.severity,
     expression: alert.expression(cluster),
+    ...(alert.threshold !== undefined && { threshold: alert.threshold }),
     forSeconds: alert.forSeconds,
     summary: alert.summary,
     runbook: `${runbooks}#${alert.name.toLowerCase()}`,

@@ -1,6 +1,6 @@
 import { CAPTURE_PREFIX } from '../../../core/flow/capture';
 import { Rule } from '../../../core/guarantees/rule';
-import { Alert, manualPageUrl, MINUTE, withRunbooks } from '../../../core/metrics/alerts';
+import { Alert, manualPageUrl, MINUTE, THRESHOLD, withRunbooks } from '../../../core/metrics/alerts';
 import { failedCronJobCondition } from '../../../core/metrics/job-outcomes';
 import { AlertPlan, AlertSeverity, WorkloadPlan } from '../../../core/plan';
 import { MIB } from '../../../core/props/bytes';
@@ -40,7 +40,8 @@ export function captureAlerts(plan: WorkloadPlan, maxSlotWalBytes: number, hasOp
       name: 'PostgresCaptureBehind',
       rule: Rule.DELIVERY_END_TO_END.id,
       severity: AlertSeverity.CRITICAL,
-      expression: `max by (slot_name) (${slotSeries('pg_wal_lsn_diff')}) > ${Math.floor(maxSlotWalBytes / 2)}`,
+      expression: `max by (slot_name) (${slotSeries('pg_wal_lsn_diff')}) > ${THRESHOLD} * ${maxSlotWalBytes}`,
+      threshold: 0.5,
       forSeconds: MINUTE,
       summary: `The slot {{ $labels.slot_name }} keeps {{ $value | humanize1024 }}B of WAL, and is lost at ${limit}.`,
     },

@@ -1,6 +1,6 @@
 import { exporterSeries } from './exporter';
 import { Rule } from '../../../core/guarantees/rule';
-import { Alert, MINUTE, volumeFillingAlert } from '../../../core/metrics/alerts';
+import { Alert, MINUTE, THRESHOLD, volumeFillingAlert } from '../../../core/metrics/alerts';
 import { AlertSeverity, WorkloadPlan } from '../../../core/plan';
 import { SERVER } from '../identity';
 
@@ -39,7 +39,8 @@ export function diskStalledAlert(waitSeconds: string, pod: string): Alert {
     name: 'PostgresDiskStalled',
     rule: Rule.STORAGE_DURABLE.id,
     severity: CRITICAL,
-    expression: `${waitSeconds} > ${MINUTE}`,
+    expression: `${waitSeconds} > ${THRESHOLD}`,
+    threshold: MINUTE,
     forSeconds: 2 * MINUTE,
     summary: `The disk of ${pod} hangs or is saturated: transactions wait for its writes.`,
   };
@@ -60,7 +61,8 @@ export function serverAlerts(plan: WorkloadPlan): Alert[] {
       name: 'PostgresConnectionsNearLimit',
       rule: Rule.AVAILABILITY_SINGLE_POINT.id,
       severity: WARNING,
-      expression: `${usedConnectionsRatio(plan)} > 0.9`,
+      expression: `${usedConnectionsRatio(plan)} > ${THRESHOLD}`,
+      threshold: 0.9,
       forSeconds: 5 * MINUTE,
       summary: 'Clients use {{ $value | humanizePercentage }} of the connections that the server allows.',
     },

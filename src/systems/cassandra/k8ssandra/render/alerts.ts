@@ -1,13 +1,12 @@
 import { podPrefix } from './names';
 import { needsReaper, reaperName } from './reaper';
-import { manualPageUrl } from '../../../../core/metrics/alerts';
-import { MIN_FREE_CASSANDRA_VOLUME_RATIO } from '../../../../core/metrics/thresholds';
+import { lastKnownQuery, manualPageUrl, THRESHOLD } from '../../../../core/metrics/alerts';
 import { AlertPlan, AlertSeverity, MonitoringPlan, WorkloadPlan } from '../../../../core/plan';
 import { partName } from '../../../../render/builtin/names';
 import { BACKUP_AGE } from '../../identity';
 
 const RUNBOOKS = manualPageUrl('cassandra/k8ssandra.md');
-const DAY_MILLIS = 24 * 3600 * 1000;
+const DAY = 24 * 3600;
 
 /**
  * Returns the engine's alerts, with the metrics of the management API's agent and of Reaper. Those that these metrics
@@ -54,6 +53,7 @@ function alertOverrides(plan: WorkloadPlan, runbooks: string): Record<string, Pa
     `org_apache_cassandra_metrics_client_request_${outcome}_total${select('pod', members)}`;
   const claims = select('persistentvolumeclaim', `server-data-${members}`);
   const reaper = select('pod', `${reaperName(plan)}-0`);
+  const sinceRepair = `io_cassandrareaper_service_RepairScheduleService_millisSinceLastRepairForSchedule${reaper}`;
   const running = `count(count by (pod) (${requests('unavailables')}))`;
   return {
     CassandraUnavailable: {
@@ -71,15 +71,16 @@ function alertOverrides(plan: WorkloadPlan, runbooks: string): Record<string, Pa
     ...(needsReaper(plan) && {
       CassandraRepairOverdue: {
         // A repair starts every seven days. Before the first one, the metric counts from 1970.
-        expression: `max by (keyspace) (io_cassandrareaper_service_RepairScheduleService_millisSinceLastRepairForSchedule${reaper}) > ${8 * DAY_MILLIS} or absent(up${reaper} == 1)`,
-        forSeconds: 24 * 3600,
+        expression: `max by (keyspace) (${lastKnownQuery(sinceRepair)}) > 1000 * ${THRESHOLD} or absent(up${reaper} == 1)`,
+        threshold: 8 * DAY,
+        forSeconds: DAY,
         summary:
-          'the keyspace {{ $labels.keyspace }} has not been repaired for nine days, or Reaper is down: after ten days deleted rows can come back',
+          'the repair of the keyspace {{ $labels.keyspace }} is overdue, or Reaper is down: after ten days deleted rows can come back',
         runbook: `${runbooks}#cassandrarepairoverdue`,
       },
     }),
     CassandraVolumeFilling: {
-      expression: `kubelet_volume_stats_available_bytes${claims} / kubelet_volume_stats_capacity_bytes${claims} < ${MIN_FREE_CASSANDRA_VOLUME_RATIO}`,
+      expression: `kubelet_volume_stats_available_bytes${claims} / kubelet_volume_stats_capacity_bytes${claims} < ${THRESHOLD}`,
     },
     // These don't read the members' metrics.
     CassandraCertificateNotRenewed: {},

@@ -1,7 +1,14 @@
 import { claimSelector, findPooler, instanceSelector, poolerSelector } from './names';
 import { siteBehindAlert } from './site-delay';
 import { snapshotAlerts } from './snapshot-alerts';
-import { Alert, manualPageUrl, volumeFillingAlert, withRunbooks } from '../../../../core/metrics/alerts';
+import {
+  Alert,
+  manualPageUrl,
+  MIN_RANGE_SECONDS,
+  THRESHOLD,
+  volumeFillingAlert,
+  withRunbooks,
+} from '../../../../core/metrics/alerts';
 import { AlertPlan, AlertSeverity, WorkloadPlan } from '../../../../core/plan';
 import { maxCronIntervalSeconds } from '../../../../core/props/schedule';
 import { maxBackupAgeSeconds } from '../../../../workloads/cluster/task-alerts';
@@ -19,11 +26,8 @@ const PRIMARY_SITE_ALERTS = [
   'PostgresStandbyBehind',
 ];
 
-/**
- * A range that has two samples of a counter at any usual scrape interval, although the instances cache their queries
- * for 30 s.
- */
-const MIN_RANGE_SECONDS = 150;
+/** A WAL file that has waited for so long is stuck, whatever loss the guarantees allow. */
+const MAX_ARCHIVE_WAIT_SECONDS = 3600;
 
 /** Returns the alerts of a cluster. */
 export function cloudNativePgAlerts(plan: WorkloadPlan, runbooks = RUNBOOKS): AlertPlan[] {
@@ -94,7 +98,8 @@ function instanceAlerts(
             name: 'PostgresStandbyBehind',
             rule: 'replication/copies',
             severity: WARNING,
-            expression: `cnpg_pg_replication_lag${podSelector} > 300`,
+            expression: `cnpg_pg_replication_lag${podSelector} > ${THRESHOLD}`,
+            threshold: 300,
             forSeconds: 300,
             summary: '{{ $labels.pod }} is {{ $value }} s behind the primary, so a failover to it would be slow.',
           },
@@ -104,16 +109,18 @@ function instanceAlerts(
       name: 'PostgresConnectionsNearLimit',
       rule: 'availability/single-point',
       severity: WARNING,
-      expression: `sum by (pod) (cnpg_backends_total${podSelector}) / max by (pod) (cnpg_pg_settings_setting${podSelector.replace('}', ',name="max_connections"}')}) > 0.9`,
+      expression: `sum by (pod) (cnpg_backends_total${podSelector}) / max by (pod) (cnpg_pg_settings_setting${podSelector.replace('}', ',name="max_connections"}')}) > ${THRESHOLD}`,
+      threshold: 0.9,
       forSeconds: 300,
-      summary: '{{ $labels.pod }} uses more than 90 % of max_connections.',
+      summary: `{{ $labels.pod }} uses more than ${THRESHOLD} of max_connections.`,
     },
     {
       name: 'PostgresTransactionIdsOld',
       rule: 'availability/single-point',
       severity: WARNING,
-      // the threshold of the operator's sample; autovacuum starts at 200 million, and writes stop at 2 billion
-      expression: `max by (datname) (cnpg_pg_database_xid_age${podSelector}) > 300000000`,
+      expression: `max by (datname) (cnpg_pg_database_xid_age${podSelector}) > ${THRESHOLD}`,
+      // as in the operator's sample; autovacuum starts at 200 million, and writes stop at 2 billion
+      threshold: 300_000_000,
       forSeconds: 3600,
       summary: 'Vacuum does not keep up in the database {{ $labels.datname }}.',
     },
@@ -164,7 +171,8 @@ function poolerAlerts(podSelector: string): Alert[] {
       rule: 'availability/single-point',
       severity: WARNING,
       // In a busy pool some client always waits for a moment, so this reads the wait of the oldest one.
-      expression: `max by (database, user) (cnpg_pgbouncer_pools_maxwait${podSelector}) >= 1`,
+      expression: `max by (database, user) (cnpg_pgbouncer_pools_maxwait${podSelector}) >= ${THRESHOLD}`,
+      threshold: 1,
       forSeconds: 300,
       summary: 'Clients of {{ $labels.user }} wait {{ $value }} s for a connection to {{ $labels.database }}.',
     },
@@ -207,10 +215,11 @@ function backupAlerts(plan: WorkloadPlan, podSelector: string): Alert[] {
       name: 'PostgresBackupOld',
       rule: 'recovery/provided',
       severity: WARNING,
-      expression: `time() - ${lastBackup} > ${interval}`,
-      // A backup that has started needs this long to end. After a longer wait than the interval, the next backup would
-      // hide a missed one.
-      forSeconds: Math.max(3600, Math.min(backup.restoresSeconds, interval)),
+      expression: `time() - ${lastBackup} > ${THRESHOLD}`,
+      threshold: interval,
+      // A backup that has started needs this long to end. The wait must end well before the next backup does, which
+      // would hide a missed one.
+      forSeconds: Math.max(3600, Math.min(backup.restoresSeconds, Math.ceil(interval / 2))),
       summary: 'The last scheduled backup has not been completed.',
     },
   ];
@@ -222,18 +231,20 @@ function backupAlerts(plan: WorkloadPlan, podSelector: string): Alert[] {
  * waited at its start. This also finds an upload that hangs.
  */
 function archiveBehindAlert(plan: WorkloadPlan, podSelector: string, onPrimary: string): Alert {
-  const seconds = Math.max(MIN_RANGE_SECONDS, Math.ceil(maxBackupAgeSeconds(plan, plan.backup!)));
+  const allowed = Math.ceil(maxBackupAgeSeconds(plan, plan.backup!));
+  const breaksGuarantee = plan.guarantees.recoveryPointSeconds !== undefined && allowed <= MAX_ARCHIVE_WAIT_SECONDS;
   const waiting = `cnpg_collector_pg_wal_archive_status${podSelector.replace('}', ',value="ready"}')}`;
-  const waitedAtStart = `max by (pod) (${waiting} offset ${seconds}s)`;
-  const archived = `sum by (pod) (increase(cnpg_pg_stat_archiver_archived_count${podSelector}[${seconds}s]))`;
+  const waitedAtStart = `max by (pod) (${waiting} offset ${THRESHOLD}s)`;
+  const archived = `sum by (pod) (increase(cnpg_pg_stat_archiver_archived_count${podSelector}[${THRESHOLD}s]))`;
   // `increase` misses a file that was archived before the first sample of the range.
-  const neverEmpty = `min by (pod) (min_over_time(${waiting}[${seconds}s])) > 0`;
+  const neverEmpty = `min by (pod) (min_over_time(${waiting}[${THRESHOLD}s])) > 0`;
   return {
     name: 'PostgresArchiveBehind',
     rule: 'recovery/provided',
-    severity: plan.guarantees.recoveryPointSeconds === undefined ? WARNING : CRITICAL,
+    severity: breaksGuarantee ? CRITICAL : WARNING,
     expression: `${waitedAtStart} > ${archived} and ${neverEmpty}${onPrimary}`,
+    threshold: Math.max(MIN_RANGE_SECONDS, Math.min(allowed, MAX_ARCHIVE_WAIT_SECONDS)),
     forSeconds: 60,
-    summary: `The WAL archive of {{ $labels.pod }} is more than ${seconds} s behind. A restore would lose these writes.`,
+    summary: `The WAL archive of {{ $labels.pod }} is more than ${THRESHOLD} behind. A restore would lose these writes.`,
   };
 }

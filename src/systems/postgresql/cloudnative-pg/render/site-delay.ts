@@ -1,4 +1,5 @@
-import { AlertPlan, AlertSeverity, WorkloadPlan } from '../../../../core/plan';
+import { Alert, THRESHOLD } from '../../../../core/metrics/alerts';
+import { AlertSeverity, WorkloadPlan } from '../../../../core/plan';
 
 /* How far a site is behind its primary. */
 
@@ -20,16 +21,16 @@ export const SITE_QUERY = `site:
 `;
 
 /** Returns the alert of a replica site. `pods`: the selector of its instances. */
-export function siteBehindAlert({ pair, guarantees, backup }: WorkloadPlan, pods: string): Omit<AlertPlan, 'runbook'> {
-  const maxLagSeconds = guarantees.recoveryPointSeconds ?? backup!.losesSeconds;
+export function siteBehindAlert({ pair, guarantees, backup }: WorkloadPlan, pods: string): Alert {
   const behind = `cnpg_site_behind_seconds${pods}`;
   return {
     name: 'PostgresSiteBehind',
     rule: 'recovery/provided',
     severity: AlertSeverity.CRITICAL,
-    expression: `min(${behind}) > ${maxLagSeconds} or absent(${behind})`,
+    expression: `min(${behind}) > ${THRESHOLD} or absent(${behind})`,
+    threshold: guarantees.recoveryPointSeconds ?? backup!.losesSeconds,
     // The delay peaks before each WAL file arrives.
     forSeconds: 120,
-    summary: `The site ${pair!.ownName} is more than ${maxLagSeconds} s behind ${pair!.otherName}, or is not scraped. A failover would lose more than that.`,
+    summary: `The site ${pair!.ownName} is more than ${THRESHOLD} behind ${pair!.otherName}, or is not scraped. A failover would lose more than that.`,
   };
 }

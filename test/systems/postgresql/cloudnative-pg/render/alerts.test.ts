@@ -65,7 +65,7 @@ test("the instances load the query for a stalled disk, and the operator's defaul
 
 test.each([
   [10, '60m'],
-  [2048, '1440m'],
+  [2048, '720m'],
 ])('with %i GiB, a failed daily backup alerts after 5 minutes, and a missing one after %s', (gibibytes, wait) => {
   const rules = rulesOf({ backup: { store: STORE }, storage: DataStorage.persistent(Size.gibibytes(gibibytes)) });
   expect(rules.filter(({ alert }) => alert.startsWith('PostgresBackup')).map((rule) => rule.for)).toEqual(['5m', wait]);
