@@ -52,7 +52,7 @@ export function alertsMarkdown(): string {
     '',
     "The rules of the JMX exporter select only these metrics of Kafka; its agent adds metrics of the JVM. The names follow Strimzi's example rules. Each series has the",
     'label `kafka_cluster="<namespace>/<name>"`. The size of logs has one series for each replica of a partition; the other metrics have a few for each member. Brokers have',
-    "no metric for consumer lag, so use the consumer's metric `records-lag-max`, or a program that compares offsets.",
+    'no metric for consumer lag, so [granted groups get their own exporter](../metrics.md#alert-on-consumer-lag).',
     '',
     ...head('metric', 'MBean', 'attribute', 'description'),
     ...EXPORTED_METRICS.map(metricRow),

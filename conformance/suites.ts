@@ -1,5 +1,6 @@
 // The list of all suites, and their selection by name.
 import { ADVICE_SUITES } from './advice/suites';
+import { ALERT_WAIT_SUITES } from './alert-waits/suites';
 import { API_SUITES } from './api/suites';
 import { BACKUP_SUITES } from './backups/suites';
 import { CERTIFICATE_SUITES } from './certificates/suites';
@@ -66,6 +67,7 @@ export const SUITES: readonly Suite[] = [
   ...KAFKA_CONNECT_SUITES,
   ...SPARK_SUITES,
   ...STREAM_ALERT_SUITES,
+  ...ALERT_WAIT_SUITES,
   ...TRAINING_SUITES,
   ...SHOP_SUITES,
   ...EXISTING_SUITES,

@@ -1,5 +1,6 @@
 // The claims of all experiments: the guarantee that each one tests, and the rules that derive the settings for it.
 import { ADVICE_CLAIMS } from '../advice/claims';
+import { ALERT_WAIT_CLAIMS } from '../alert-waits/claims';
 import { API_CLAIMS } from '../api/claims';
 import { BACKUP_CLAIMS } from '../backups/claims';
 import { CERTIFICATE_CLAIMS } from '../certificates/claims';
@@ -64,6 +65,7 @@ export const CLAIMS: readonly Claim[] = [
   ...KAFKA_CONNECT_CLAIMS,
   ...SPARK_CLAIMS,
   ...STREAM_ALERT_CLAIMS,
+  ...ALERT_WAIT_CLAIMS,
   ...TRAINING_CLAIMS,
   ...SHOP_CLAIMS,
   ...EXISTING_CLAIMS,

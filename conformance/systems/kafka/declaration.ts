@@ -150,7 +150,8 @@ export function declare(d: KafkaDeclaration): KubeObject[] {
   });
   if (d.loaded) {
     other.grantProduce(witness);
-    other.grantConsume(witness, { group: 'load' });
+    // No stand-in has the exporter of offsets.
+    other.grantConsume(witness, { group: 'load', monitored: false });
     events.addTopic(MEASURED_TOPIC, { partitions: PARTITIONS }).grantProduce(witness);
   }
   return chart.toJson();

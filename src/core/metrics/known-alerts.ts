@@ -47,9 +47,9 @@ const WITHOUT_THRESHOLD = {
   Flink: 'JobNotRunning StandbyMissing WatermarkStalled WorkersMissing',
   Kafka:
     'ActiveController BrokerIsolated BrokerStalled BrokersFenced CertificateEnds CertificateNotRenewed ' +
-    'ConnectJobFailed ConnectNotRunning ConnectWorkersMissing ConnectorFailed JobFailed LeaderUnknown ' +
-    'LogDirectoryOffline MembersSilent MetadataErrors MirrorStalled MirrorWithoutTasks OfflinePartitions ' +
-    'StreamsNotRunning StreamsThreadsMissing UncleanElection UnderMinIsr UnderReplicated',
+    'ConnectJobFailed ConnectNotRunning ConnectWorkersMissing ConnectorFailed ConsumerStopped ConsumersUnmonitored ' +
+    'JobFailed LeaderUnknown LogDirectoryOffline MembersSilent MetadataErrors MirrorStalled MirrorWithoutTasks ' +
+    'OfflinePartitions StreamsNotRunning StreamsThreadsMissing UncleanElection UnderMinIsr UnderReplicated',
   Postgres:
     `${TASK_ALERTS} ArchiveFailing CaptureBroken CaptureNotCopied CaptureStopped CommitsWait NoPrimary PoolerDown ` +
     'PrimaryIsolated StandbyMissing',
@@ -69,6 +69,6 @@ export const ALERT_NAMES: readonly string[] = [
  * rule replaces.
  */
 export const OWN_ALERT_LABELS: readonly string[] = (
-  'alertname client_id connector database datname err instance job_name keyspace name namespace persistentvolumeclaim ' +
-  'pod severity slave_ip slot_name user workload'
+  'alertname client_id connector consumergroup database datname err instance job_name keyspace name namespace ' +
+  'partition persistentvolumeclaim pod severity slave_ip slot_name topic user workload'
 ).split(' ');

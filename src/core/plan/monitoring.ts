@@ -55,6 +55,8 @@ export interface AlertPlan {
   readonly rule: string;
   /** How urgent it is. */
   readonly severity: AlertSeverity;
+  /** Fixed labels that tell it from other alerts of the same name. */
+  readonly labels?: Record<string, string>;
   /** The condition, in PromQL. `THRESHOLD` stands for `threshold`. */
   readonly expression: string;
   /**

@@ -197,6 +197,19 @@ export const IMAGES = {
       reviewedOn: '2026-12-26',
     },
   },
+  kafkaExporter: {
+    registry: 'docker.io',
+    repository: 'danielqsj/kafka-exporter',
+    tag: 'v1.9.0',
+    purpose: "the offsets of Kafka's consumer groups, with `metrics`",
+    build: {
+      base: 'BusyBox',
+      libc: 'none',
+      architectures: [...COMMON_ARCHITECTURES, 'ppc64le', 's390x'],
+      project: 'danielqsj/kafka_exporter',
+      reviewedOn: '2027-01-05',
+    },
+  },
   postgresExporter: {
     registry: 'quay.io',
     repository: 'prometheuscommunity/postgres-exporter',

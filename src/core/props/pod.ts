@@ -239,6 +239,12 @@ export function withoutAddedContainers(pods: PodOptions = {}): PodOptions {
   return rest;
 }
 
+/** Returns the options for an exporter in its own pod, without those for the containers of the servers. */
+export function exporterPodOptions(pods: PodOptions): PodOptions {
+  const { mounts: _, environment: __, secretVariables: ___, ...rest } = withoutAddedContainers(pods);
+  return rest;
+}
+
 /** The fields that only the main pods of a workload get, and not its tasks. */
 export const MAIN_POD_FIELDS = ['sidecars', 'addedInitContainers', 'addedVolumes', 'addedVolumeMounts'] as const;
 

@@ -13,6 +13,8 @@ export const CONTROLLER_ID_OFFSET = 1000;
 
 export const BROKER = 'broker';
 export const CONTROLLER = 'controller';
+/** The exporter of the offsets of consumer groups, and its user. */
+export const GROUP_OFFSETS = 'group-offsets';
 
 /**
  * The mount path of the volume. Kafka's log directory is the subfolder `log`, because the root of a volume may contain

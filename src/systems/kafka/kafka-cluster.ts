@@ -18,6 +18,7 @@ import { IKafkaCluster } from './kafka-interface';
 import { KafkaListenerOptions, KafkaOptions } from './kafka-options';
 import { checkTopic, KafkaGrantOptions, KafkaTopic, KafkaTopicOptions } from './kafka-topic';
 import { KafkaUser, KafkaUserOptions } from './kafka-user';
+import { MonitoredGroups } from './monitoring/monitored-groups';
 import { script } from './scripts';
 import { listenerCredentials } from './server/added-listeners';
 import { CLIENTS_LISTENER, EXTERNAL_LISTENER, Listener, SCRAM_LISTENER } from './server/listeners';
@@ -164,12 +165,14 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
     });
     addValidation(this, () => this.warnOfUnreachableUsers());
     addValidation(this, () => this.warnOfClosedListeners());
+    const groups = this.monitoredGroups(props);
     this._clients = new KafkaClients(this, this.users, {
       imageVersion: this.kafkaVersion,
       guarantees: this.guarantees,
       brokerSettings: this.config,
       defaultReplicationFactor: this.defaultReplicationFactor(),
       operator: props.operator,
+      monitorGroup: groups?.add.bind(groups),
       hasUsers: !this.plaintext,
       createsAcls: !this.plaintext,
       externalAddresses: () => (this.resolvedExternalAccess ? [this.externalBootstrapServers()] : []),
@@ -388,6 +391,20 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
   /** Refuses a user of another cluster. @internal */
   public _checkUser(what: string, user: KafkaUser): void {
     this.users.checkBelongsToCluster(what, user);
+  }
+
+  private monitoredGroups({ metrics, certificates, operator }: KafkaClusterProps): MonitoredGroups | undefined {
+    if (!metrics) return undefined;
+    // A certificate would be a further Secret for the program to supply. Confluent's operator has no passwords.
+    const authentication = certificates?._secrets && !operator ? KafkaAuthentication.scram() : undefined;
+    return new MonitoredGroups(this, {
+      plan: PlannedWorkload.findFor(this)!.declared,
+      metrics: metrics._toRequest(),
+      imageRegistry: this._imageRegistry,
+      users: this.users,
+      addUser: (name) => this.addUser(name, { authentication }),
+      bootstrapServers: (user) => this.bootstrapServers(user),
+    });
   }
 
   private serviceAddress(port: number): string {

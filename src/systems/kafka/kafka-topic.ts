@@ -82,6 +82,12 @@ export interface KafkaProduceOptions extends KafkaGrantOptions {
 export interface KafkaConsumeOptions extends KafkaGrantOptions {
   /** The consumer group. */
   readonly group: string;
+  /**
+   * Whether `KafkaConsumerStopped` fires if the group commits nothing while records wait. Only a declared cluster with
+   * `metrics` has that alert.
+   * @default - true, except for Jobs, CronJobs, the jobs of this library, and workloads with `replicas: 0`
+   */
+  readonly monitored?: boolean;
 }
 
 /** The parts of a cluster that a topic uses. */
@@ -93,6 +99,8 @@ export interface TopicContext {
   readonly losesWrites: boolean;
   /** Connects a workload to the cluster, and returns its user. */
   connectWorkload(workload: IConstruct, options: KafkaGrantOptions & { permits: string }, group?: string): KafkaUser;
+  /** Adds the alert for the group of a grant. Undefined if the cluster has no metrics. */
+  readonly monitorGroup?: (workload: IConstruct, topic: string, options: KafkaConsumeOptions) => void;
   /** Returns the client of a stream processor, which is shared by all topics of the cluster. */
   clientOf(client: FlowClient): KafkaFlowClient;
 }
@@ -214,6 +222,7 @@ export class KafkaTopic implements ISource, ISink {
     const permits = `read the topic ${this.topicName}`;
     const user = this.context.connectWorkload(workload, { ...options, permits }, options.group);
     user.allowConsume(this.topicName, options.group);
+    this.context.monitorGroup?.(workload, this.topicName, options);
     return user;
   }
 }

@@ -1,5 +1,6 @@
 // Declarations that together have every alert, in a usual size and in the largest plausible one.
 import { Chart, Duration, Size } from 'cdk8s';
+import { Deployment } from 'cdk8s-plus-27';
 import { MONITORED_SYSTEMS, synthesize } from './monitored-systems';
 import {
   Accelerator,
@@ -69,7 +70,7 @@ function variantsOf(system: string, hasOperator: boolean, scale: Scale): object[
   return variants[system] ?? [{}];
 }
 
-function declareCapture(chart: Chart, metrics: Metrics, { gibibytes }: Scale): void {
+function declareCaptureAndConsumer(chart: Chart, metrics: Metrics, { gibibytes }: Scale): void {
   const storage = DataStorage.persistent(Size.gibibytes(gibibytes));
   const operator = CloudNativePg.existing({ version: '1.30.2', watches: ['shop'] });
   const db = new PostgresCluster(chart, 'db', {
@@ -80,6 +81,8 @@ function declareCapture(chart: Chart, metrics: Metrics, { gibibytes }: Scale): v
     metrics,
   });
   const kafka = new KafkaCluster(chart, 'events', { version: KafkaVersion.V4_3_1, replicas: 3, storage, metrics });
+  const worker = new Deployment(chart, 'worker', { containers: [{ image: 'registry.example.com/worker:1' }] });
+  kafka.addTopic('clicks', { partitions: 6 }).grantConsume(worker, { group: 'worker' });
   new KafkaConnect(chart, 'connect', { kafka, replicas: 2 }).addCapture('orders', {
     database: db.addDatabase('orders'),
     tables: ['public.orders'],
@@ -98,7 +101,7 @@ export function allAlerts(metrics: Metrics, scale = USUAL): AlertRule[] {
       ),
     ),
     ...pair(undefined, { west: { metrics } }).west.objects(),
-    ...synthesize((chart) => declareCapture(chart, metrics, scale), {}),
+    ...synthesize((chart) => declareCaptureAndConsumer(chart, metrics, scale), {}),
   ]
     .filter(({ kind }) => kind === 'PrometheusRule')
     .flatMap(({ spec }) => spec.groups[0].rules);

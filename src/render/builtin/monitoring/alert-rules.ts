@@ -18,7 +18,13 @@ function alertRule(plan: WorkloadPlan, alert: AlertPlan, labels?: Record<string,
     expr: alert.expression,
     ...(alert.forSeconds > 0 && { for: formatPrometheusDuration(alert.forSeconds) }),
     // aggregating expressions drop all labels, so the labels that identify the workload are added again
-    labels: { ...labels, namespace: plan.namespaceName, severity: alert.severity, workload: plan.name },
+    labels: {
+      ...labels,
+      ...alert.labels,
+      namespace: plan.namespaceName,
+      severity: alert.severity,
+      workload: plan.name,
+    },
     annotations: { rule: alert.rule, runbook_url: alert.runbook, summary: markForeignTemplate(alert.summary) },
   };
 }

@@ -46,6 +46,7 @@ export interface KafkaFacts {
     readonly createsTopics: boolean;
     adopt(topicName: string): void;
   };
+  readonly monitorGroup?: TopicContext['monitorGroup'];
   /** The bootstrap addresses that clients outside of this app use. */
   externalAddresses(): string[];
   connectionOf(user?: KafkaUser): ClientConnection;
@@ -115,6 +116,7 @@ export class KafkaClients {
       longestTransactionSeconds: readMaxTransactionSeconds(brokerSettings),
       losesWrites: existing !== undefined && !guarantees.keepsAcknowledgedWrites,
       connectWorkload: (workload, grant, group) => this.grant(workload, grant, group),
+      monitorGroup: this.facts.monitorGroup,
       clientOf: (client) => this.clientOf(client),
     };
     const topic = KafkaTopic._of(context, name, options, options.replicationFactor ?? defaultReplicationFactor);

@@ -75,8 +75,12 @@ const STALLED_MS = 30_000;
 const BROKER_STATE_RUNNING = 3;
 
 /** Returns the PromQL selector for the series of a metric in the cluster. */
-export function clusterSeries({ name }: Pick<ExportedMetric, 'name'>, cluster: MonitoredCluster): string {
-  return `${name}{${CLUSTER_LABEL}="${clusterLabelValue(cluster)}"}`;
+export function clusterSeries(
+  { name }: Pick<ExportedMetric, 'name'>,
+  cluster: Pick<MonitoredCluster, 'name' | 'namespaceName'>,
+  ...matchers: string[]
+): string {
+  return `${name}{${[`${CLUSTER_LABEL}="${clusterLabelValue(cluster)}"`, ...matchers].join(', ')}}`;
 }
 
 export function clusterLabelValue({ name, namespaceName }: { name: string; namespaceName: string }): string {

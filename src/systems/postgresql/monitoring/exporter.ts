@@ -10,7 +10,7 @@ import {
 import { MIB } from '../../../core/props/bytes';
 import { checkImage } from '../../../core/props/image';
 import { imageName, IMAGES } from '../../../core/props/known-images';
-import { withoutAddedContainers } from '../../../core/props/pod';
+import { exporterPodOptions } from '../../../core/props/pod';
 import { PlanRequest } from '../../../workloads/cluster/engine';
 import { serviceHostName, METRICS, METRICS_ROLE, metricsSecret, PORT, PRIMARY } from '../identity';
 
@@ -55,8 +55,6 @@ function exporterComponent(
   plan: WorkloadPlan,
   image?: string,
 ): ComponentPlan {
-  // These additions are meant for the server's container.
-  const { mounts: _, environment: __, secretVariables: ___, ...pod } = withoutAddedContainers(pods);
   return {
     name: METRICS,
     kind: ComponentKind.DEPLOYMENT,
@@ -82,7 +80,7 @@ function exporterComponent(
     livenessProbe: HTTP_PROBE,
     // two exporters would count everything twice
     update: { strategy: UpdateStrategy.RECREATE },
-    ...(pods && { pod }),
+    ...(pods && { pod: exporterPodOptions(pods) }),
   };
 }
 

@@ -135,7 +135,8 @@ export class ClientAccess<User extends ClientUser> {
     this.addWorkloadName(workloadName(grantee), user);
   }
 
-  private addWorkloadName(name: string, user: User | undefined): void {
+  /** The same for a workload that takes no grant. */
+  public addWorkloadName(name: string, user: User | undefined): void {
     this.workloadsByUser.set(user, (this.workloadsByUser.get(user) ?? new Set<string>()).add(name));
   }
 
