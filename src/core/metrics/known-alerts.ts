@@ -22,6 +22,7 @@ export const THRESHOLD_UNITS: Readonly<Record<string, ThresholdUnit | undefined>
   PostgresDiskStalled: 'duration',
   PostgresPoolerClientsWait: 'duration',
   PostgresSiteBehind: 'duration',
+  PostgresSnapshotOld: 'duration',
   PostgresStandbyBehind: 'duration',
   PostgresTransactionIdsOld: 'count',
   PostgresVolumeFilling: 'percent',
@@ -52,7 +53,7 @@ const WITHOUT_THRESHOLD = {
     'OfflinePartitions StreamsNotRunning StreamsThreadsMissing UncleanElection UnderMinIsr UnderReplicated',
   Postgres:
     `${TASK_ALERTS} ArchiveFailing CaptureBroken CaptureNotCopied CaptureStopped CommitsWait NoPrimary PoolerDown ` +
-    'PrimaryIsolated StandbyMissing',
+    'PrimaryIsolated SnapshotRetentionOverdue StandbyMissing',
   Spark: 'DriverPending RunFailed ScheduleMissed Stalled StreamNotRunning',
   Stream: 'CrashLooping Lagging Suspended',
   Training: 'CheckpointStale Failed GangIncomplete NotStarting ProgressMissing ScheduleMissed Stalled',

@@ -57,7 +57,8 @@ test('each threshold reaches the expression, and a summary that names it', () =>
 });
 
 test('alerts are turned off without an accepted risk, and the others stay', () => {
-  const off = ALERT_NAMES.filter((_, index) => index % 2 === 0);
+  // The alert on the exporter of offsets ends with the one that reads it.
+  const off = ALERT_NAMES.filter((name, index) => index % 2 === 0 || name.startsWith('KafkaConsumer'));
   expect(allAlerts(Metrics.ofSystem({ alerts: forEach(off, () => ({ enabled: false })) }))).toEqual(
     defaults.filter(({ alert }) => !off.includes(alert)),
   );

@@ -30,6 +30,8 @@ test('only these alerts come later for the largest declarations, within what tho
     // A backup or a drill that fails has its own alert, without such a wait.
     PostgresBackupOld: 2 * copy + HOUR,
     PostgresDrillOverdue: 8 * copy + 8 * 24 * HOUR,
+    // A snapshot waits for a running base backup.
+    PostgresSnapshotOld: copy + 25 * HOUR,
     StreamLagging: 60 * LARGEST.maxLagMinutes + HOUR,
     TrainingCheckpointStale: 2 * checkpoint + HOUR,
   };

@@ -51,7 +51,7 @@ function variantsOf(system: string, hasOperator: boolean, scale: Scale): object[
   };
   const operatedPostgres = {
     storage,
-    backup,
+    backup: { ...backup, snapshots: { className: 'ebs' } },
     replicas: 3,
     pooler: {},
     guarantees: { recoveryPoint: Duration.minutes(60 * scale.recoveryPointHours) },

@@ -1,5 +1,5 @@
 import { RETENTION_SCHEDULE } from './snapshots';
-import { Alert } from '../../../../core/metrics/alerts';
+import { Alert, THRESHOLD } from '../../../../core/metrics/alerts';
 import { missedScheduleCondition } from '../../../../core/metrics/job-outcomes';
 import { AlertSeverity, WorkloadPlan } from '../../../../core/plan';
 import { maxCronIntervalSeconds } from '../../../../core/props/schedule';
@@ -19,7 +19,8 @@ export function snapshotAlerts(plan: WorkloadPlan, podSelector: string): Alert[]
       name: 'PostgresSnapshotOld',
       rule: 'recovery/provided',
       severity: AlertSeverity.WARNING,
-      expression: `time() - ${lastSnapshot} > ${interval}`,
+      expression: `time() - ${lastSnapshot} > ${THRESHOLD}`,
+      threshold: interval,
       forSeconds: Math.max(3600, snapshots.maxDelaySeconds),
       summary: 'The last scheduled volume snapshot has not been completed.',
     },
