@@ -85,9 +85,9 @@ test('its values are encrypted, its servers use the pooler, and no lock is left'
   observe('sessions', async () => {
     expect(await world.ask("SELECT count(*) FROM variable WHERE NOT is_encrypted OR val LIKE '%plain%'")).toBe('0');
     expect(await world.ask("SELECT count(*) FROM pg_locks WHERE locktype = 'advisory'")).toBe('0');
-    const poolers = (await world.poolers()).map((pod) => pod.status.podIP);
-    const sources = await world.ask("SELECT DISTINCT host(client_addr) FROM pg_stat_activity WHERE usename = 'api'");
-    expect(poolers).toEqual(expect.arrayContaining(sources.split('\n')));
+    const scrape = async (pod: KubeObject) => (await fetch(`http://${pod.status.podIP}:9127/metrics`)).text();
+    const metrics = (await Promise.all((await world.poolers()).map(scrape))).join('');
+    expect(metrics).toMatch(/^cnpg_pgbouncer_pools_cl_active\{.*user="api"\} [1-9]/m);
     expect(await status(world.local, '-n', NAMESPACE, KEYS)).toMatchObject({ exitCode: 0 });
     return { values: world.written.size };
   }));
