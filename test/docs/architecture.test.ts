@@ -50,7 +50,7 @@ function inCycles(graph: Map<string, string[]>): string[] {
 const CODE_OF_COMMANDS = /^(cli|support|catalogue|systems\/others|systems\/[^/]+\/commands)\//;
 
 /** The files of catalogue/ that programs use. */
-const LIBRARY_CATALOGUE = /^catalogue\/(index|operators|shared-user|vendored-operator)\.ts$/;
+const LIBRARY_CATALOGUE = /^catalogue\/(index|generated-secret|operators|shared-user|vendored-operator)\.ts$/;
 
 const IMPORTS = [...importsOfFiles()].flatMap(([file, imported]) => imported.map((other) => [file, other]));
 

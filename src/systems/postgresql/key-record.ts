@@ -1,4 +1,3 @@
-import type { PostgresDatabaseOptions } from './postgres-database';
 import { script } from './scripts';
 import { WorkloadPlan } from '../../core/plan';
 import { KeyRecord } from '../../workloads/keys/keys-task';
@@ -18,7 +17,7 @@ export function declaredKeyRecordServer({ components, pair }: WorkloadPlan, isRe
 /** Returns the record in a database. key-record.sh explains the entry. */
 export function keyRecord(
   { image, runAsUser, mayHaveData, isReplica }: KeyRecordServer,
-  { importFrom, adopt }: PostgresDatabaseOptions,
+  { importFrom, adopt }: { readonly importFrom?: object; readonly adopt?: object },
   variablePrefix: string,
 ): KeyRecord {
   const origin = mayHaveData || importFrom !== undefined || adopt !== undefined ? 'inherited' : 'new';

@@ -24,6 +24,10 @@ const UNAFFECTED: readonly [role: RegExp, reason: string][] = [
   ],
   [/^- Service (db-ro?|events-broker|events-kafka-bootstrap)$/, 'its operator creates it again'],
   [/^- Secret (rds-admin|msk-admin|events-report-password)$/, 'only a Job reads it, which has completed'],
+  [
+    /^- (ConfigMap|NetworkPolicy|Secret) db-(client-)?(migrate|airflow-keys)(-client|-url)?$/,
+    'it is for the grant of a Job, which has completed',
+  ],
   [/^- Secret aws-kafka$/, 'it is optional, so that only its connector fails, which has an alert'],
   [/^spark Service @-driver$/, 'the executors connect to the address of the driver'],
   [
@@ -31,7 +35,7 @@ const UNAFFECTED: readonly [role: RegExp, reason: string][] = [
     'it is for an operator of another namespace, whose resources then stay pending',
   ],
   [/^- Secret db-initialized$/, 'it is optional, and the setup Job writes it again'],
-  [/^- (Deployment|Service (web|news)$|Cache)/, "it is the user's, and nothing that remains names it"],
+  [/^- (Deployment|Service (web|news|api)$|Job migrate-|Cache)/, "it is the user's, and nothing that remains names it"],
   [/^- NetworkPolicy db-client-(web|migration)$/, 'another policy admits the same pods'],
   [/^- NetworkPolicy db-client-connect-orders$/, 'its connector fails, which has an alert'],
   [/^- PersistentVolumeClaim state-/, 'Kafka Streams restores the state from its changelog'],

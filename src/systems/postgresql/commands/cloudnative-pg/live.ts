@@ -148,6 +148,7 @@ function readNeeds(cluster: KubeObject, inventory: Inventory): NeededObject[] {
       name: `${name}-pooler`,
       effect: "clients can't connect to it; only its PDB remains",
     });
+    needs.push({ kind: 'Service', name: `${name}-rw`, effect: "the pooler can't reach the primary" });
   }
   return needs;
 }
