@@ -4,12 +4,11 @@ import { OPERATOR_CATALOGUE } from './operators';
 import { refuse } from '../core/guarantees/message';
 import { isClusterScoped, isStandardKind } from '../core/manifests/kinds';
 import { groupKindOf, KubeObject } from '../core/manifests/kube-object';
-import { PlannedObject } from '../core/manifests/write/planned-object';
 import { Platform } from '../core/platform/platform';
 import { withResolvedTokens } from '../core/props/resolve-tokens';
 import { formatValue } from '../core/props/values';
 import { withoutVPrefix } from '../core/props/version';
-import { getInstalledObject } from '../operators/install/installation';
+import { addObject, getInstalledObject } from '../operators/install/installation';
 import { withAdmissionRules, withInstallSettings } from '../operators/vendor/controller';
 import { CatalogueEntry, isVersion } from '../operators/vendor/entry';
 import { withRewrittenImages } from '../operators/vendor/images';
@@ -90,10 +89,10 @@ export class VendoredOperator extends Construct {
     const release = readRelease(path, entry, version, folder);
     const crdScope = definitionsIn ? new Construct(definitionsIn, `${id}-definitions`) : this;
     const namespaceName = Chart.of(this).namespace;
-    this.definitions = pruneProtectedCrds(release).map((object) => addObject(crdScope, object, undefined));
+    this.definitions = pruneProtectedCrds(release).map((object) => addObject(crdScope, object));
     const others = RELEASE_PARTS.filter((part) => part !== ReleasePart.CRDS).flatMap((part) => release[part]);
     this.nonCrdObjects = others.map((object) =>
-      addObject(this, withPlatformSettings(this, entry, object), namespaceName),
+      addObject(this, withNamespace(withPlatformSettings(this, entry, object), namespaceName)),
     );
     addUniqueNameValidation(this);
     if (definitionsIn) addUniqueNameValidation(crdScope);
@@ -123,13 +122,9 @@ function withPlatformSettings(scope: Construct, entry: CatalogueEntry, object: K
     : withAdmissionRules(site, withImages);
 }
 
-function addObject(scope: Construct, object: KubeObject, defaultNamespace: string | undefined): ApiObject {
-  const {
-    name,
-    namespace = isStandardKind(groupKindOf(object)) && !isClusterScoped(groupKindOf(object))
-      ? defaultNamespace
-      : undefined,
-  } = object.metadata;
-  const id = [object.kind, name, ...(namespace === undefined ? [] : [namespace])].join('-');
-  return new PlannedObject(scope, id, { ...object, metadata: { ...object.metadata, name, namespace } });
+/** Returns an object of a namespaced kind with the chart's namespace, unless it has its own. */
+function withNamespace(object: KubeObject, namespace: string | undefined): KubeObject {
+  const kind = groupKindOf(object);
+  if (!isStandardKind(kind) || isClusterScoped(kind)) return object;
+  return { ...object, metadata: { ...object.metadata, namespace: object.metadata.namespace ?? namespace } };
 }

@@ -1,14 +1,16 @@
-import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
 import { CertManagerProps } from './props';
 import { CERT_MANAGER } from './release';
-import { certManagerValues } from './values';
+import { orNone, withoutUndefined } from '../../core/plan/absent';
+import { addedVariables } from '../../render/builtin/pods/environment';
 import { IInstalledOperator } from '../../render/operator/installed-operator';
 import { resolveExistingOperator, ExistingOperator } from '../install/existing-operator';
-import { Installation } from '../install/installation';
-import { checkKubernetes, checkWatches } from '../install/operator-instance';
+import { podChartValues, pullSecretValues } from '../install/helm';
+import { ChartRequest, resourceQuantities } from '../install/installation';
+import { InstalledOperator } from '../install/installed-by-construct';
 import { ExistingOperatorOptions } from '../install/operator-props';
-import { resourceQuantities } from '../install/resources';
+import { softSpreadConstraints } from '../vendor/controller';
+import { Quantities } from '../vendor/controller-settings';
 
 /**
  * cert-manager, which issues and renews certificates in Secrets: https://cert-manager.io. Version 1.20.0 or later. A
@@ -18,7 +20,7 @@ import { resourceQuantities } from '../install/resources';
  * The API server calls its webhook on port 10250, so private control planes need a firewall rule. A Certificate that is
  * applied before the webhook has its own certificate is rejected; the manifests must then be applied again.
  */
-export class CertManager extends Construct implements IInstalledOperator {
+export class CertManager extends InstalledOperator {
   /**
    * Refers to an existing cert-manager, by default in the namespace `cert-manager`. Nothing is rendered and no files
    * are read.
@@ -26,68 +28,65 @@ export class CertManager extends Construct implements IInstalledOperator {
    * @throws if the version is not supported
    */
   public static existing(options: ExistingOperatorOptions): IInstalledOperator {
-    return new ExistingOperator(
-      resolveExistingOperator(
-        'CertManager.existing',
-        CERT_MANAGER,
-        options.version,
-        options.namespaceName ?? 'cert-manager',
-        'all',
-      ),
-    );
+    const usual = { namespaceName: 'cert-manager', watchesAll: true };
+    return new ExistingOperator(resolveExistingOperator(CERT_MANAGER, usual, options));
   }
-
-  public readonly operatorName = CERT_MANAGER.name;
-  /** Its version, such as `1.21.1`. */
-  public readonly version: string;
-  /** The namespace in which it runs. */
-  public readonly namespaceName: string;
-  /** Its CustomResourceDefinitions. Empty if Helm installs them. */
-  public readonly definitions: ApiObject[];
-  private readonly installation: Installation;
 
   /**
    * @throws if the release is missing in the repository or was changed, or if the app has another cert-manager
    */
   constructor(scope: Construct, id: string, props: CertManagerProps) {
     super(scope, id);
-    const { path } = this.node;
-    const resources = {
-      controller: resourceQuantities(path, props.resources),
-      webhook: resourceQuantities(path, props.webhookResources),
-      cainjector: resourceQuantities(path, props.cainjectorResources),
-    };
-    this.installation = new Installation(this, CERT_MANAGER, props, (request) => ({
-      watched: 'all',
-      environment: {},
-      controllers: {
-        'cert-manager': { replicas: request.replicas, resources: resources.controller },
-        'cert-manager-webhook': { replicas: request.replicas, resources: resources.webhook },
-        'cert-manager-cainjector': { replicas: request.replicas, resources: resources.cainjector },
-      },
-      chartValues: (inherited) => certManagerValues(request, { ...props, ...inherited }, id, resources),
-    }));
-    const { instance, definitions } = this.installation;
-    this.version = instance.version;
-    this.namespaceName = instance.namespaceName;
-    this.definitions = definitions;
+    this._install(CERT_MANAGER, props, ({ path, replicas, resources: controller }) => {
+      const resources = {
+        controller,
+        webhook: resourceQuantities(path, props.webhookResources),
+        cainjector: resourceQuantities(path, props.cainjectorResources),
+      };
+      return {
+        controllers: {
+          'cert-manager': { replicas, resources: controller },
+          'cert-manager-webhook': { replicas, resources: resources.webhook },
+          'cert-manager-cainjector': { replicas, resources: resources.cainjector },
+        },
+        chartValues: (request) => certManagerValues(request, resources),
+      };
+    });
   }
+}
 
-  /** @internal */
-  public _checkWatches(path: string, namespaceName: string): void {
-    checkWatches(path, namespaceName, this.installation.instance);
-  }
-
-  /** @internal */
-  public _checkKubernetes(path: string, minor?: number): void {
-    checkKubernetes(path, minor, this.installation.instance);
-  }
-
-  /**
-   * Returns an object, for patches. A patched object is marked.
-   * @throws if the object does not exist; the error lists the existing objects
-   */
-  public object(kind: string, name: string): ApiObject {
-    return this.installation.object(this.node.path, kind, name);
-  }
+/** Returns the values for cert-manager's chart: deploy/charts/cert-manager/values.yaml at the tag v1.21.1. */
+function certManagerValues(
+  { path, namespaceName, site, release, replicas, isReplicated, pods, imageRegistry }: ChartRequest,
+  resources: Record<string, Quantities | undefined>,
+): Record<string, any> {
+  const { priorityClassName, ...placement } = podChartValues(path, pods);
+  const componentValues = (component: string) =>
+    withoutUndefined({
+      replicaCount: replicas,
+      ...(isReplicated && {
+        podDisruptionBudget: { enabled: true },
+        topologySpreadConstraints: softSpreadConstraints(
+          { 'app.kubernetes.io/instance': release, 'app.kubernetes.io/component': component },
+          site,
+        ),
+      }),
+      resources: resources[component],
+      ...placement,
+      podLabels: orNone(pods?.labels),
+      podAnnotations: orNone(pods?.annotations),
+      extraEnv: orNone(addedVariables(pods)),
+    });
+  return withoutUndefined({
+    crds: { enabled: true, keep: true },
+    global: withoutUndefined({
+      leaderElection: { namespace: namespaceName },
+      priorityClassName,
+      ...pullSecretValues(pods),
+    }),
+    imageRegistry,
+    ...componentValues('controller'),
+    webhook: orNone(componentValues('webhook')),
+    cainjector: orNone(componentValues('cainjector')),
+  });
 }

@@ -1,5 +1,5 @@
 import { customJobWorkload } from './custom-workload';
-import { SitePlan, WorkloadPlan } from '../../core/plan';
+import { WorkloadPlan } from '../../core/plan';
 import { Manifest } from '../../render/builtin/manifest';
 import { IInstalledOperator } from '../../render/operator/installed-operator';
 import { Renderer } from '../../render/renderer';
@@ -17,15 +17,4 @@ export function trainingOperatorRenderer(
     startsTogether,
     render: (scope, plan) => customJobWorkload(scope, plan, name, (current) => render(scope.node.path, current, name)),
   };
-}
-
-/** @throws if the operator does not watch the namespace, or does not support the Kubernetes version */
-export function checkOperatorUsable(
-  operator: IInstalledOperator,
-  path: string,
-  namespaceName: string,
-  site: SitePlan,
-): void {
-  operator._checkWatches(path, namespaceName);
-  operator._checkKubernetes(path, site.kubernetesMinor);
 }

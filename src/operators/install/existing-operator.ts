@@ -1,32 +1,35 @@
 import {
-  resolveOperatorVersion,
-  checkKubernetes,
-  checkWatches,
-  OperatorInstance,
-  watchedNamespaceNames,
+  checkUsable,
   flagUntestedVersion,
+  OperatorInstance,
+  resolveOperatorVersion,
+  watchedNamespaceNames,
 } from './operator-instance';
-import { checkNamespaceName } from './watches';
+import { ExistingOperatorOptions } from './operator-props';
+import { checkNamespaceName, NamespaceChoice, resolveWatchedNamespaces } from './watches';
 import { IInstalledOperator } from '../../render/operator/installed-operator';
+import { Renderer } from '../../render/renderer';
 import { CatalogueEntry } from '../vendor/entry';
-import { WatchedNamespaces } from '../vendor/watched';
+
+/** Where an operator usually runs. */
+interface UsualInstallation {
+  readonly namespaceName: string;
+  /** Whether it watches all namespaces without `watches`. Otherwise it watches its own. */
+  readonly watchesAll?: boolean;
+}
 
 /** The validated description of an operator that is installed elsewhere. */
 export function resolveExistingOperator(
-  path: string,
   entry: CatalogueEntry,
-  version: string,
-  namespaceName: string,
-  watched: WatchedNamespaces,
+  usual: UsualInstallation,
+  options: ExistingOperatorOptions & NamespaceChoice,
 ): OperatorInstance {
-  const resolvedVersion = resolveOperatorVersion(path, entry, version, true);
-  flagUntestedVersion(path, entry, resolvedVersion);
-  return {
-    entry,
-    version: resolvedVersion,
-    namespaceName: checkNamespaceName(path, 'namespaceName', namespaceName),
-    watched,
-  };
+  const path = `${entry.constructName}.existing`;
+  const { namespaceName = usual.namespaceName, watches, watchesAll = usual.watchesAll && !watches } = options;
+  const watched = resolveWatchedNamespaces({ path, namespaceName }, { watches, watchesAll });
+  const version = resolveOperatorVersion(path, entry, options.version, true);
+  flagUntestedVersion(path, entry, version);
+  return { entry, version, namespaceName: checkNamespaceName(path, 'namespaceName', namespaceName), watched };
 }
 
 /** An operator that is installed elsewhere. */
@@ -43,11 +46,21 @@ export class ExistingOperator implements IInstalledOperator {
     this.watchedNamespaces = watchedNamespaceNames(instance);
   }
 
-  public _checkWatches(path: string, namespaceName: string): void {
-    checkWatches(path, namespaceName, this.instance);
+  public _checkUsable(path: string, namespaceName: string, kubernetesMinor?: number): void {
+    checkUsable(this.instance, path, namespaceName, kubernetesMinor);
+  }
+}
+
+/** An operator that is installed elsewhere, and runs workloads. */
+export class ExistingController extends ExistingOperator {
+  constructor(
+    instance: OperatorInstance,
+    private readonly createRenderer: (operator: IInstalledOperator, path: string) => Renderer,
+  ) {
+    super(instance);
   }
 
-  public _checkKubernetes(path: string, minor?: number): void {
-    checkKubernetes(path, minor, this.instance);
+  public _renderer(path: string): Renderer {
+    return this.createRenderer(this, path);
   }
 }

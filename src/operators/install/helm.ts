@@ -67,6 +67,19 @@ export function pullSecretValues(pods: PodOptions | undefined): Record<string, a
   return imagePullSecrets ? { imagePullSecrets } : {};
 }
 
+/** Returns the name of the pull Secret for a chart that takes only one. */
+export function resolveSolePullSecret(path: string, pods: PodOptions | undefined): string | undefined {
+  const secrets = pods?.imagePullSecrets ?? [];
+  if (secrets.length <= 1) return secrets[0];
+  return refuse({
+    path,
+    what: 'pods.imagePullSecrets',
+    got: `${secrets.length}`,
+    expected: 'only one, because the chart supports no more',
+    change: 'put the credentials of all registries into one Secret',
+  });
+}
+
 /**
  * Rejects pod settings that the chart does not support. `names`: properties of `PodOptions`; `environment` includes
  * `secretVariables`.

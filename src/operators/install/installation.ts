@@ -1,4 +1,5 @@
 import { ApiObject, ApiObjectProps, Chart } from 'cdk8s';
+import { ContainerResources } from 'cdk8s-plus-27';
 import { Construct, IConstruct } from 'constructs';
 import { rejectedDefaultPaths, withChartLimits } from './chart-admission';
 import { argoHelmApplication, fluxRelease } from './helm';
@@ -20,22 +21,30 @@ import { checkImageRegistry } from '../../core/props/image';
 import { isNamespaceName } from '../../core/props/namespace';
 import { checkPodsProp, IDENTITY_FIELDS, refusePodFields, variableNames } from '../../core/props/pod';
 import { withResolvedTokens } from '../../core/props/resolve-tokens';
+import { resolveResources } from '../../core/props/resources';
 import { checkWholeNumber } from '../../core/props/values';
+import { byteQuantity, cpuQuantity } from '../../render/builtin/quantity';
 import { IInstalledOperator } from '../../render/operator/installed-operator';
 import { checkPodOnSite } from '../../render/pod-options';
 import { addUniqueNameValidation } from '../../render/unique-names';
-import { ControllerSettings } from '../vendor/controller-settings';
+import { Quantities, ControllerSettings } from '../vendor/controller-settings';
 import { CatalogueEntry, findReleaseSource } from '../vendor/entry';
 import { ReleasePart, RELEASE_PARTS } from '../vendor/parts';
 import { readRelease } from '../vendor/release';
 import { pruneProtectedCrds, renderVendoredRelease } from '../vendor/render';
+import { WatchedNamespaces } from '../vendor/watched';
 
 /** The settings that an operator's folder derives from the props. */
-export interface InstallSettings extends Pick<OperatorInstance, 'watched' | 'excluded'> {
+export interface InstallSettings extends Pick<OperatorInstance, 'excluded'> {
+  /** @default 'all' */
+  readonly watched?: WatchedNamespaces;
   /** Environment variables of the controllers that the library sets. */
-  readonly environment: Record<string, string>;
-  /** Settings by the name of the Deployment. */
-  readonly controllers: Record<string, ControllerSettings>;
+  readonly environment?: Record<string, string>;
+  /**
+   * Settings by the name of the Deployment.
+   * @default - the request's replicas and resources for the first one
+   */
+  readonly controllers?: Record<string, ControllerSettings>;
   /** Command-line flags of the controllers, for installations with Kustomize. */
   readonly flags?: string[];
   /**
@@ -48,11 +57,8 @@ export interface InstallSettings extends Pick<OperatorInstance, 'watched' | 'exc
    * @default - the version of the operator
    */
   readonly chartVersion?: string;
-  /**
-   * The same settings as values of the project's Helm chart. `inherited`: the props that the platform has defaults for.
-   * Not called for operators without a chart.
-   */
-  readonly chartValues: (inherited: InheritedProps) => Record<string, any>;
+  /** The same settings as values of the project's Helm chart, if it has one. */
+  readonly chartValues?: (request: ChartRequest) => Record<string, any>;
 }
 
 /** The input from which an operator's folder derives the settings. */
@@ -61,6 +67,9 @@ export interface InstallRequest {
   readonly namespaceName: string;
   readonly site: SitePlan;
   readonly replicas?: number;
+  readonly isReplicated: boolean;
+  /** Those of the prop `resources`. */
+  readonly resources?: Quantities;
   /**
    * Whether Argo CD or Flux installs the operator, from its chart or with Kustomize. Otherwise the release is vendored.
    */
@@ -68,6 +77,15 @@ export interface InstallRequest {
   /** The namespace of the GitOps tool, if it is known. Webhooks must not block it. */
   readonly gitOpsNamespace: string;
 }
+
+/** The input for the values of a chart, with the defaults of the platform. */
+export interface ChartRequest extends InstallRequest, InheritedProps {
+  /** The name of the Helm release. */
+  readonly release: string;
+}
+
+/** `certManager`: an existing cert-manager outside of the app, for operators that need one. */
+export type InstallProps = InstalledOperatorProps & { readonly certManager?: IInstalledOperator };
 
 /** All operators that an app installs. An app describes one Kubernetes cluster. */
 const installedByApp = new WeakMap<IConstruct, { readonly path: string; readonly instance: OperatorInstance }[]>();
@@ -80,13 +98,11 @@ export class Installation {
   /** All objects except the CRDs. */
   public readonly objects: ApiObject[];
 
-  /** `certManager`: an existing cert-manager outside of the app, for operators that need one. */
   constructor(
     scope: Construct,
     entry: CatalogueEntry,
-    props: InstalledOperatorProps,
+    props: InstallProps,
     deriveSettings: (request: InstallRequest) => InstallSettings,
-    certManager?: IInstalledOperator,
   ) {
     const { path } = scope.node;
     const version = resolveOperatorVersion(path, entry, props.version);
@@ -102,17 +118,24 @@ export class Installation {
     const replicas = checkReplicas(path, entry, props.replicas);
     const { vendored, argoCd } = (props.install ?? OperatorInstall.vendored())._method;
     if (vendored && findReleaseSource(entry, version)!.manifestsUrl === undefined) refuseVendoredInstall(path, entry);
-    const settings = deriveSettings({
+    const resources = resourceQuantities(path, props.resources);
+    const request = {
       path,
       namespaceName,
       site,
       replicas,
+      isReplicated: (replicas ?? 1) > 1,
+      resources,
       byGitOpsTool: !vendored,
       gitOpsNamespace: argoCd?.namespaceName ?? 'flux-system',
-    });
-    this.instance = { entry, version, namespaceName, watched: settings.watched, excluded: settings.excluded };
+    };
+    const settings = deriveSettings(request);
+    const { watched = 'all', controllers = { [entry.controllers[0].name]: { replicas, resources } } } = settings;
+    this.instance = { entry, version, namespaceName, watched, excluded: settings.excluded };
     registerSoleInstallation(scope, this.instance);
-    if (settings.needsCertManager ?? entry.needsCertManager) requireCertManager(scope, this.instance, certManager);
+    if (settings.needsCertManager ?? entry.needsCertManager) {
+      requireCertManager(scope, this.instance, props.certManager);
+    }
 
     if (vendored) {
       const { pods, imageRegistry } = withPlatformDefaults(path, site, props);
@@ -127,9 +150,9 @@ export class Installation {
           site,
           imageRegistry,
           pods,
-          watched: settings.watched,
-          environment: settings.environment,
-          controllers: settings.controllers,
+          watched,
+          environment: settings.environment ?? {},
+          controllers,
           collectorNamespace: resolveCollectorNamespace(path, props),
         }),
       );
@@ -147,7 +170,8 @@ export class Installation {
     } else {
       checkNoPolicies(path, props);
       if (site.egress && props.networkPolicies === undefined) warnOfEgress(path);
-      const render = (given: InstalledOperatorProps) => this.gitOpsManifests(scope, entry, site, given, settings);
+      const render = (given: InstalledOperatorProps) =>
+        this.gitOpsManifests(scope.node.id, request, given, { ...settings, controllers });
       const manifests = withResolvedTokens(scope, render(withSupportedDefaults(path, site, props, render)));
       const untestedAnnotation = flagUntestedVersion(path, entry, version);
       this.definitions = [];
@@ -158,18 +182,22 @@ export class Installation {
 
   /** Returns the objects that make a GitOps tool install the operator. */
   private gitOpsManifests(
-    scope: Construct,
-    { chart, kustomization }: CatalogueEntry,
-    site: SitePlan,
+    name: string,
+    request: InstallRequest,
     props: InstalledOperatorProps,
-    settings: InstallSettings,
+    settings: InstallSettings & Required<Pick<InstallSettings, 'controllers'>>,
   ): ApiObjectProps[] {
-    const { path, id: name } = scope.node;
-    const { namespaceName, version } = this.instance;
+    const { path, site } = request;
+    const { namespaceName, version, entry } = this.instance;
+    const { chart, kustomization } = entry;
     const { argoCd, flux } = props.install!._method;
     const { pods, imageRegistry } = props;
     if (chart) {
-      const values = withChartLimits(site, chart, settings.chartValues({ pods, imageRegistry }));
+      const values = withChartLimits(
+        site,
+        chart,
+        settings.chartValues!({ ...request, release: name, pods, imageRegistry }),
+      );
       const helm = {
         chart,
         version: settings.chartVersion ?? version,
@@ -189,11 +217,6 @@ export class Installation {
       patches: deploymentPatches(path, site, kustomization!, namespaceName, props, settings),
     };
     return argoCd ? [argoKustomization(folder, argoCd)] : fluxKustomization(folder, flux!.everySeconds);
-  }
-
-  /** Returns an object, for patches. */
-  public object(path: string, kind: string, name: string): ApiObject {
-    return getInstalledObject(path, [this], kind, name);
   }
 }
 
@@ -241,7 +264,7 @@ export function installCrds(scope: Construct, entry: CatalogueEntry, version: st
   );
 }
 
-function addObject(scope: Construct, object: KubeObject | ApiObjectProps): ApiObject {
+export function addObject(scope: Construct, object: KubeObject | ApiObjectProps): ApiObject {
   const { name, namespace } = object.metadata!;
   return new PlannedObject(
     scope,
@@ -347,22 +370,21 @@ const CERT_MANAGER = 'cert-manager';
  */
 function requireCertManager(
   scope: Construct,
-  { entry, version, namespaceName }: OperatorInstance,
+  { entry, version }: OperatorInstance,
   certManager: IInstalledOperator | undefined,
 ): void {
   const { path, root } = scope.node;
   const change =
     'write new CertManager(...), or certManager: CertManager.existing({ version }) if it is installed already';
-  if (certManager !== undefined && certManager?.operatorName !== CERT_MANAGER) {
+  if (certManager && certManager.operatorName !== CERT_MANAGER) {
     refuse({
       path,
       what: 'certManager',
-      got: certManager?.operatorName ?? String(certManager),
+      got: certManager.operatorName,
       expected: CERT_MANAGER,
       change,
     });
   }
-  certManager?._checkWatches(path, namespaceName);
   if (certManager) return;
   addValidation(scope, () =>
     (installedByApp.get(root) ?? []).some(({ instance }) => instance.entry.name === CERT_MANAGER)
@@ -419,5 +441,21 @@ function withAnnotations<T extends KubeObject | ApiObjectProps>(object: T, annot
   return {
     ...object,
     metadata: { ...object.metadata, annotations: { ...object.metadata?.annotations, ...annotations } },
+  };
+}
+
+/** Formats the resources of a container for manifests. */
+export function resourceQuantities(path: string, resources: ContainerResources | undefined): Quantities | undefined {
+  if (resources === undefined) return undefined;
+  const {
+    cpuMillis,
+    cpuLimitMillis,
+    memoryBytes,
+    memoryRequestBytes = memoryBytes,
+  } = resolveResources(path, resources);
+  const memory = (bytes?: number) => bytes !== undefined && { memory: byteQuantity(bytes) };
+  return {
+    limits: { ...(cpuLimitMillis !== undefined && { cpu: cpuQuantity(cpuLimitMillis) }), ...memory(memoryBytes) },
+    requests: { ...(cpuMillis !== undefined && { cpu: cpuQuantity(cpuMillis) }), ...memory(memoryRequestBytes) },
   };
 }

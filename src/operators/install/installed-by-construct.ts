@@ -1,8 +1,8 @@
 import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
-import { InstallRequest, InstallSettings, Installation } from './installation';
-import { checkKubernetes, checkWatches, OperatorInstance, watchedNamespaceNames } from './operator-instance';
-import { InstalledOperatorProps } from './operator-props';
+import { getInstalledObject, Installation, InstallProps, InstallRequest, InstallSettings } from './installation';
+import { registerInstalledOperator } from './operator-conflicts';
+import { checkUsable, OperatorInstance, watchedNamespaceNames } from './operator-instance';
 import { IInstalledOperator } from '../../render/operator/installed-operator';
 import { CatalogueEntry } from '../vendor/entry';
 
@@ -10,21 +10,22 @@ import { CatalogueEntry } from '../vendor/entry';
  * An operator that is installed by a construct.
  */
 export abstract class InstalledOperator extends Construct implements IInstalledOperator {
-  private installation?: Installation;
+  /** Its own installation, and those of its add-ons. @internal */
+  protected readonly _installations: Installation[] = [];
 
   /** The operator's short name. */
   public get operatorName(): string {
-    return this._instance.entry.name;
+    return this.instance.entry.name;
   }
 
   /** Its version, with three numbers. */
   public get version(): string {
-    return this._instance.version;
+    return this.instance.version;
   }
 
   /** The namespace in which it runs. */
   public get namespaceName(): string {
-    return this._instance.namespaceName;
+    return this.instance.namespaceName;
   }
 
   /**
@@ -32,49 +33,38 @@ export abstract class InstalledOperator extends Construct implements IInstalledO
    * @default - all
    */
   public get watchedNamespaces(): string[] | undefined {
-    return watchedNamespaceNames(this._instance);
+    return watchedNamespaceNames(this.instance);
   }
 
-  /** Its CustomResourceDefinitions. Empty if a GitOps tool installs them. */
+  /** The CustomResourceDefinitions of the operator and its add-ons. Empty if a GitOps tool installs them. */
   public get definitions(): ApiObject[] {
-    return [...this.installation!.definitions];
+    return this._installations.flatMap(({ definitions }) => definitions);
   }
 
   /** @internal */
-  public _checkWatches(path: string, namespaceName: string): void {
-    checkWatches(path, namespaceName, this._instance);
-  }
-
-  /** @internal */
-  public _checkKubernetes(path: string, minor?: number): void {
-    checkKubernetes(path, minor, this._instance);
+  public _checkUsable(path: string, namespaceName: string, kubernetesMinor?: number): void {
+    checkUsable(this.instance, path, namespaceName, kubernetesMinor);
   }
 
   /**
-   * Returns an object, for patches. A patched object is marked.
+   * Returns an object of the operator or an add-on, for patches. A patched object is marked.
    * @throws if the object does not exist; the error lists the existing objects
    */
   public object(kind: string, name: string): ApiObject {
-    return this.installation!.object(this.node.path, kind, name);
+    return getInstalledObject(this.node.path, this._installations, kind, name);
   }
 
-  /** @internal */
-  public get _instance(): OperatorInstance {
-    return this.installation!.instance;
-  }
-
-  /** @internal */
-  protected get _installation(): Installation {
-    return this.installation!;
+  private get instance(): OperatorInstance {
+    return this._installations[0].instance;
   }
 
   /** @internal */
   protected _install(
     entry: CatalogueEntry,
-    props: InstalledOperatorProps,
+    props: InstallProps,
     deriveSettings: (request: InstallRequest) => InstallSettings,
-    certManager?: IInstalledOperator,
   ): void {
-    this.installation = new Installation(this, entry, props, deriveSettings, certManager);
+    this._installations.push(new Installation(this, entry, props, deriveSettings));
+    registerInstalledOperator(this, this);
   }
 }

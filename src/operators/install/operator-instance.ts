@@ -43,8 +43,13 @@ function suggestFixForInstalled(entry: CatalogueEntry, version: string): string 
     : `write the three numbers of the installed version, which must be ${oldestVersion(entry)} or later`;
 }
 
-/** @throws if the operator does not watch the namespace */
-export function checkWatches(
+/** Implements `IInstalledOperator._checkUsable()`. */
+export function checkUsable(instance: OperatorInstance, path: string, namespaceName: string, minor?: number): void {
+  checkWatches(path, namespaceName, instance);
+  checkKubernetes(path, minor, instance);
+}
+
+function checkWatches(
   path: string,
   namespaceName: string,
   { entry, namespaceName: operatorNamespace, watched, excluded }: OperatorInstance,

@@ -9,10 +9,8 @@ import { IInstalledOperator } from '../../render/operator/installed-operator';
 import { IWorkQueue } from '../../render/operator/work-queue';
 import { resolveExistingOperator, ExistingOperator } from '../install/existing-operator';
 import { InstalledOperator } from '../install/installed-by-construct';
-import { excludedNamespaces, requireWatchedNamespaces } from '../install/namespace-choice';
 import { OperatorInstance } from '../install/operator-instance';
-import { resourceQuantities } from '../install/resources';
-import { checkNamespaceName, resolveWatchedNamespaces } from '../install/watches';
+import { checkNamespaceName, excludedNamespaces, requireWatchedNamespaces } from '../install/watches';
 
 /**
  * A Kueue in a Kubernetes cluster, whether this app installs it or not.
@@ -41,24 +39,10 @@ export class Kueue extends InstalledOperator implements IKueue {
    * @throws if the version or a kind of work is not supported
    */
   public static existing(options: ExistingKueueOptions): IKueue {
-    const path = 'Kueue.existing';
-    const {
-      version,
-      namespaceName = 'kueue-system',
-      watches,
-      watchesAll = watches === undefined,
-      frameworks,
-    } = options;
-    const instance = resolveExistingOperator(
-      path,
-      KUEUE,
-      version,
-      namespaceName,
-      resolveWatchedNamespaces(path, watches, watchesAll, namespaceName),
-    );
+    const instance = resolveExistingOperator(KUEUE, { namespaceName: 'kueue-system', watchesAll: true }, options);
     return new ExistingKueue(
-      { ...instance, excluded: excludedNamespaces(namespaceName) },
-      resolveFrameworks(path, frameworks, defaultFrameworks(instance.version)),
+      { ...instance, excluded: excludedNamespaces(instance.namespaceName) },
+      resolveFrameworks('Kueue.existing', options.frameworks, defaultFrameworks(instance.version)),
     );
   }
 
@@ -71,7 +55,6 @@ export class Kueue extends InstalledOperator implements IKueue {
    */
   constructor(scope: Construct, id: string, props: KueueProps) {
     super(scope, id);
-    const resources = resourceQuantities(this.node.path, props.resources);
     const frameworks = resolveFrameworks(this.node.path, props.frameworks, [
       'batch/job',
       'jobset.x-k8s.io/jobset',
@@ -80,7 +63,7 @@ export class Kueue extends InstalledOperator implements IKueue {
     this.frameworks = frameworks;
     this._install(KUEUE, props, (request) => {
       const { path } = request;
-      const watched = requireWatchedNamespaces(path, props, request.namespaceName);
+      const watched = requireWatchedNamespaces(request, props);
       if (props.excludes !== undefined && watched !== 'all') {
         refuse({
           path,
@@ -92,18 +75,7 @@ export class Kueue extends InstalledOperator implements IKueue {
       }
       const declared = (props.excludes ?? []).map((name) => checkNamespaceName(path, 'excludes', name));
       const excluded = excludedNamespaces(request.namespaceName, request.gitOpsNamespace, ...declared);
-      return {
-        watched,
-        excluded,
-        environment: {},
-        controllers: {},
-        chartValues: (inherited) =>
-          kueueValues(request, { ...props, ...inherited }, id, resources, {
-            watched,
-            excluded,
-            frameworks,
-          }),
-      };
+      return { watched, excluded, chartValues: (chart) => kueueValues(chart, watched, excluded, frameworks) };
     });
   }
   public queue(name: string, options: KueueQueueOptions = {}): IWorkQueue {

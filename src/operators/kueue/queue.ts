@@ -11,7 +11,6 @@ import { checkLabels, checkTolerations } from '../../core/props/pod';
 import { IInstalledOperator } from '../../render/operator/installed-operator';
 import { IWorkQueue } from '../../render/operator/work-queue';
 import { lostTolerationKeys } from '../../render/queue-flavors';
-import { checkOperatorUsable } from '../custom-resources/custom-renderer';
 import { checkQueueName } from '../queues';
 
 /** https://kueue.sigs.k8s.io/docs/reference/labels-and-annotations/ */
@@ -42,7 +41,7 @@ export class KueueQueue implements IWorkQueue {
   }
 
   public _queue(path: string, namespaceName: string, site: SitePlan): QueuePlan {
-    checkOperatorUsable(this.kueue, path, namespaceName, site);
+    this.kueue._checkUsable(path, namespaceName, site.kubernetesMinor);
     const { flavors, priorityClass } = this.options;
     return {
       name: this.name,

@@ -1,37 +1,29 @@
 import { requiredFeatureGates } from './frameworks';
-import { KueueProps } from './props';
 import { embeddedYaml } from '../../core/manifests/write/yaml-quoting';
 import { orNone, withoutUndefined } from '../../core/plan/absent';
 import { imageRepositoryValues, refuseUnsupportedByChart, podChartValues, pullSecretValues } from '../install/helm';
-import { InstallRequest } from '../install/installation';
-import { namespaceSelectorTerms } from '../install/namespace-choice';
+import { ChartRequest } from '../install/installation';
+import { namespaceSelectorTerms } from '../install/watches';
 import { softSpreadConstraints } from '../vendor/controller';
-import { Quantities } from '../vendor/controller-settings';
 import { WatchedNamespaces } from '../vendor/watched';
 
 /** Returns the values for the chart: charts/kueue/values.yaml at the tag v0.19.2. */
 export function kueueValues(
-  request: InstallRequest,
-  { pods, imageRegistry }: KueueProps,
-  release: string,
-  resources: Quantities | undefined,
-  {
-    watched,
-    excluded,
-    frameworks,
-  }: { readonly watched: WatchedNamespaces; readonly excluded: string[]; readonly frameworks: string[] },
+  { path, site, release, replicas, isReplicated, resources, pods, imageRegistry }: ChartRequest,
+  watched: WatchedNamespaces,
+  excluded: string[],
+  frameworks: string[],
 ): Record<string, any> {
-  refuseUnsupportedByChart(request.path, pods, 'labels', 'environment', 'nodeAffinity');
-  const { priorityClassName, ...placement } = podChartValues(request.path, pods);
-  const isReplicated = request.replicas !== undefined && request.replicas > 1;
+  refuseUnsupportedByChart(path, pods, 'labels', 'environment', 'nodeAffinity');
+  const { priorityClassName, ...placement } = podChartValues(path, pods);
   return {
     controllerManager: withoutUndefined({
-      replicas: request.replicas,
+      replicas,
       ...(isReplicated && {
         podDisruptionBudget: { enabled: true },
         topologySpreadConstraints: softSpreadConstraints(
           { 'app.kubernetes.io/instance': release, 'control-plane': 'controller-manager' },
-          request.site,
+          site,
         ),
       }),
       featureGates: orNone(requiredFeatureGates(frameworks)),

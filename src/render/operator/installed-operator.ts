@@ -1,3 +1,5 @@
+import { Renderer } from '../renderer';
+
 /**
  * An operator in a Kubernetes cluster, whether this app installs it or not.
  */
@@ -14,22 +16,43 @@ export interface IInstalledOperator {
    */
   readonly watchedNamespaces?: string[];
   /**
-   * Checks that the operator watches a namespace.
-   *
    * @param path the path of the caller, for the message
-   * @param namespaceName the namespace of the custom resources
-   * @throws if it does not watch the namespace, because the API server would accept the custom resources, but no
-   * operator would process them
+   * @param kubernetesMinor 34 for 1.34
+   * @throws if the operator does not watch the namespace, in which it would ignore custom resources, or does not support
+   * the version of Kubernetes
    * @internal
    */
-  _checkWatches(path: string, namespaceName: string): void;
-  /**
-   * Checks that the operator supports a version of Kubernetes.
-   *
-   * @param path the path of the caller, for the message
-   * @param minor the minor version, 34 for 1.34
-   * @throws if the version is not supported
-   * @internal
-   */
-  _checkKubernetes(path: string, minor?: number): void;
+  _checkUsable(path: string, namespaceName: string, kubernetesMinor?: number): void;
+}
+
+/**
+ * An operator that runs clusters: `StrimziOperator.existing({ ... })`, or the construct that installs it.
+ */
+export interface IClusterOperator extends IInstalledOperator {
+  /** @internal */
+  _renderer(path: string): Renderer;
+}
+
+/**
+ * An operator that runs stream processors: `FlinkOperator.existing({ ... })`, or the construct that installs it.
+ */
+export interface IStreamOperator extends IInstalledOperator {
+  /** @internal */
+  _renderer(path: string): Renderer;
+}
+
+/**
+ * An operator that runs batch jobs: `SparkOperator.existing({ ... })`, or the construct that installs it.
+ */
+export interface IBatchOperator extends IInstalledOperator {
+  /** @internal */
+  _renderer(path: string): Renderer;
+}
+
+/**
+ * An operator that runs training jobs: `TrainingOperator.existing({ ... })`, or the construct that installs it.
+ */
+export interface ITrainingController extends IInstalledOperator {
+  /** @internal */
+  _renderer(path: string): Renderer;
 }

@@ -7,7 +7,7 @@ import { Metrics } from '../../core/metrics/metrics';
 import { Delivery, PodOptions } from '../../core/plan';
 import { Platform } from '../../core/platform/platform';
 import { DecisionOptions } from '../../core/props/decision';
-import { IBatchOperator } from '../../render/operator/batch-operator';
+import { IBatchOperator } from '../../render/operator/installed-operator';
 import { IWorkQueue } from '../../render/operator/work-queue';
 
 /**

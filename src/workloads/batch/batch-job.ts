@@ -8,16 +8,15 @@ import { resolveBatchJobName, resolveBatchRequest } from './request';
 import { connectFlows, mergeConnections } from '../../core/flow/connect';
 import { refuse } from '../../core/guarantees/message';
 import { declareRisks } from '../../core/guarantees/named-violations';
-import { Delivery, SitePlan, WorkloadPlan } from '../../core/plan';
+import { Delivery, WorkloadPlan } from '../../core/plan';
 import { withoutUndefined } from '../../core/plan/absent';
 import { resolveSite } from '../../core/platform/construct-site';
 import { withPlatformDefaults } from '../../core/platform/defaults';
 import { requireChartNamespace, resolveConstructName } from '../../core/props/construct';
 import { declareDecision } from '../../core/props/decision-object';
 import { afterPlan, checkAfterIsAllowed } from '../../render/after';
-import { BUILTIN_RENDERER } from '../../render/builtin/builtin-renderer';
+import { chooseRenderer } from '../../render/operator/choose-renderer';
 import { PlannedWorkload } from '../../render/planned-workload';
-import { Renderer } from '../../render/renderer';
 import { Naming } from '../../render/unique-names';
 import { registerJobGrantee } from '../grantees/grantees';
 import { jobPodSelector } from '../grantees/pod-selector';
@@ -69,7 +68,7 @@ export class BatchJob extends Construct implements IPodSelector, INetworkPolicyP
     const site = resolveSite(this, props.platform);
     props.platform?.applyTo(this);
     props = withPlatformDefaults(path, site, props);
-    const renderer = chooseRenderer(path, props, namespaceName, site);
+    const renderer = chooseRenderer(path, props.operator, namespaceName, site);
     const queue = props.queue?._queue(path, namespaceName, site);
     const grantee = registerJobGrantee(this, namespaceName, workName);
     // a transaction can't span an attempt, so topics get no transactional IDs
@@ -165,11 +164,6 @@ function batchNaming(job: string, run?: string): Naming {
       identityRemedy: 'use the same cloud identity for the stores of both, or give one of them another jobName',
     },
   };
-}
-
-function chooseRenderer(path: string, { operator }: BatchJobProps, namespaceName: string, site: SitePlan): Renderer {
-  if (operator === undefined) return BUILTIN_RENDERER;
-  return operator._mechanism(path, namespaceName, site);
 }
 
 /** Returns the work that a job waits for. */

@@ -10,7 +10,7 @@ import { Metrics } from '../../core/metrics/metrics';
 import { PodOptions } from '../../core/plan';
 import { Platform } from '../../core/platform/platform';
 import { DecisionOptions } from '../../core/props/decision';
-import { IClusterOperator } from '../../render/operator/cluster-operator';
+import { IClusterOperator } from '../../render/operator/installed-operator';
 
 /**
  * Properties of all clusters that have the same default in a constructor and in `development()`.

@@ -41,7 +41,6 @@ import {
   Failure,
   PrincipalPlan,
   SecretMountPlan,
-  SitePlan,
   TaskPlan,
   WorkloadPlan,
 } from '../../core/plan';
@@ -56,11 +55,10 @@ import { withResolvedTokens } from '../../core/props/resolve-tokens';
 import { resolveResources } from '../../core/props/resources';
 import { checkWholeNumber } from '../../core/props/values';
 import { Access } from '../../render/access';
-import { BUILTIN_RENDERER } from '../../render/builtin/builtin-renderer';
 import { selectorLabels, serviceHosts, workloadLabels } from '../../render/builtin/names';
 import { passwordsTask } from '../../render/builtin/tasks/passwords';
+import { chooseRenderer } from '../../render/operator/choose-renderer';
 import { PlannedWorkload } from '../../render/planned-workload';
-import { Renderer } from '../../render/renderer';
 
 /**
  * The core construct for a data system, such as Kafka, on built-in Kubernetes objects or with an operator. You declare
@@ -106,7 +104,16 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
       change: 'remove it, and write the identity for backups in their ObjectStore',
     });
     this._imageRegistry = props.imageRegistry;
-    const renderer = chooseRenderer(path, props, this.namespaceName, site);
+    const renderer = chooseRenderer(path, props.operator, this.namespaceName, site);
+    if (renderer.issuesCertificates && props.certificates !== undefined) {
+      refuse({
+        path,
+        what: 'certificates',
+        got: `certificates together with ${renderer.name}`,
+        expected: 'none, because the operator issues certificates itself',
+        change: 'remove certificates',
+      });
+    }
     const metrics = props.metrics?._toRequest();
     const { secretSync } = props;
     const scriptImage = replaceImage(site.images ?? {}, imageName(IMAGES.bash, props.imageRegistry));
@@ -388,22 +395,6 @@ function effectiveGuarantees(props: DataClusterProps): Guarantees | undefined {
   const acceptsDowntime = resolveAcceptedRisks(props.acceptedRisks).some(({ rule }) => DOWNTIME_RULES.includes(rule));
   const { servesDuringMaintenance = acceptsDowntime } = guarantees;
   return { ...guarantees, servesDuringMaintenance };
-}
-
-/** Returns the renderer of the operator, or the one for built-in Kubernetes objects. */
-function chooseRenderer(path: string, props: DataClusterProps, namespaceName: string, site: SitePlan): Renderer {
-  if (props.operator === undefined) return BUILTIN_RENDERER;
-  const renderer = props.operator._mechanism(path, namespaceName, site);
-  if (renderer.issuesCertificates && props.certificates !== undefined) {
-    refuse({
-      path,
-      what: 'certificates',
-      got: `certificates together with ${renderer.name}`,
-      expected: 'none, because the operator issues certificates itself',
-      change: 'remove certificates',
-    });
-  }
-  return renderer;
 }
 
 /**

@@ -10,7 +10,7 @@ import { PodOptions, WorkloadPlan } from '../../core/plan';
 import { Platform } from '../../core/platform/platform';
 import { DecisionOptions } from '../../core/props/decision';
 import { IStore } from '../../core/store';
-import { IStreamOperator } from '../../render/operator/stream-operator';
+import { IStreamOperator } from '../../render/operator/installed-operator';
 
 /**
  * Properties of a `StreamProcessor`.

@@ -36,9 +36,8 @@ import { checkImageRegistry } from '../../core/props/image';
 import { withResolvedTokens } from '../../core/props/resolve-tokens';
 import { checkWholeNumber, checkWholeSeconds } from '../../core/props/values';
 import { IStore, StoreRequest } from '../../core/store';
-import { BUILTIN_RENDERER } from '../../render/builtin/builtin-renderer';
+import { chooseRenderer } from '../../render/operator/choose-renderer';
 import { PlannedWorkload } from '../../render/planned-workload';
-import { Renderer } from '../../render/renderer';
 import { registerJobGrantee } from '../grantees/grantees';
 import { jobPodSelector } from '../grantees/pod-selector';
 import { recordBuckets } from '../grantees/workload-rights';
@@ -71,7 +70,7 @@ export class StreamProcessor extends Construct implements IPodSelector, INetwork
     props.platform?.applyTo(this);
     props = withPlatformDefaults(path, site, props);
     const guarantees = withDefaultDelivery(resolveStreamGuarantees(props.guarantees), props.state !== undefined);
-    const renderer = chooseRenderer(path, props, this.namespaceName, site);
+    const renderer = chooseRenderer(path, props.operator, this.namespaceName, site);
     const grantee = registerJobGrantee(this, this.namespaceName, this.processorName);
     const declared = this.resolveRequest(path, props, guarantees, site, {
       ...flowOptions,
@@ -207,17 +206,6 @@ export class StreamProcessor extends Construct implements IPodSelector, INetwork
       acceptedRisks: resolveAcceptedRisks(props.acceptedRisks),
     };
   }
-}
-
-/** Returns the operator's renderer, or the renderer of built-in Kubernetes objects. */
-function chooseRenderer(
-  path: string,
-  { operator }: StreamProcessorProps,
-  namespaceName: string,
-  site: SitePlan,
-): Renderer {
-  if (operator === undefined) return BUILTIN_RENDERER;
-  return operator._mechanism(path, namespaceName, site);
 }
 
 const DEFAULT_CHECKPOINT_INTERVAL = Duration.minutes(1);

@@ -31,9 +31,8 @@ import { checkNamePart } from '../../core/props/values';
 import { referencedNames } from '../../core/props/variable-references';
 import { StoreUse } from '../../core/store/store';
 import { AwaitedJob } from '../../render/after';
-import { BUILTIN_RENDERER } from '../../render/builtin/builtin-renderer';
+import { chooseRenderer } from '../../render/operator/choose-renderer';
 import { PlannedWorkload } from '../../render/planned-workload';
-import { Renderer } from '../../render/renderer';
 import { Naming } from '../../render/unique-names';
 import { resolveWorkingFiles } from '../files/working-files';
 import { registerJobGrantee } from '../grantees/grantees';
@@ -142,7 +141,7 @@ export class TrainingJob extends Construct implements IPodSelector, INetworkPoli
     const site = resolveSite(this, props.platform);
     props.platform?.applyTo(this);
     props = withPlatformDefaults(path, site, props);
-    const mechanism = chooseRenderer(path, props, this.namespaceName, site);
+    const mechanism = chooseRenderer(path, props.operator, this.namespaceName, site);
     const queue = props.queue?._queue(path, this.namespaceName, site);
     const framework = props.framework ?? new SingleProcess(props);
     const earlier = props.after?.asEarlierJob;
@@ -258,9 +257,4 @@ function trainingNaming(job: string, run: string): Naming {
       identityRemedy: 'use the same cloud identity for the stores of both, or give one of them another jobName',
     },
   };
-}
-
-function chooseRenderer(path: string, { operator }: TrainingJobProps, namespaceName: string, site: SitePlan): Renderer {
-  if (operator === undefined) return BUILTIN_RENDERER;
-  return operator._mechanism(path, namespaceName, site);
 }

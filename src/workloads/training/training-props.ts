@@ -13,7 +13,7 @@ import { PodOptions } from '../../core/plan';
 import { Platform } from '../../core/platform/platform';
 import { DecisionOptions } from '../../core/props/decision';
 import { IStore } from '../../core/store';
-import { ITrainingController } from '../../render/operator/training-controller';
+import { ITrainingController } from '../../render/operator/installed-operator';
 import { IWorkQueue } from '../../render/operator/work-queue';
 import { TrainingFiles } from '../files/training-files';
 

@@ -124,7 +124,7 @@ test('an existing cert-manager has its default namespace and watches all namespa
     'cert-manager',
     undefined,
   ]);
-  expect(() => operator._checkWatches('a/events', 'anywhere')).not.toThrow();
+  expect(() => operator._checkUsable('a/events', 'anywhere')).not.toThrow();
   expect(() => CertManager.existing({ version: '1.2.0' })).toThrow(
     "CertManager.existing: version: got '1.2.0', expected 1.20.0 or later\n  fix: upgrade the operator first, for example to 1.21.1",
   );

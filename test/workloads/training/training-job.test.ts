@@ -507,9 +507,8 @@ describe('gangs', () => {
       operatorName: 'gangs',
       version: '1.0.0',
       namespaceName: 'gangs',
-      _checkWatches: () => {},
-      _checkKubernetes: () => {},
-      _mechanism: () => ({
+      _checkUsable: () => {},
+      _renderer: () => ({
         name: 'Gangs 1.0.0',
         startsTogether: true,
         issuesCertificates: false,

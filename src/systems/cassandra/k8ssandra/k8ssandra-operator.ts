@@ -1,14 +1,17 @@
 import { Construct } from 'constructs';
-import { ExistingK8ssandraOptions, K8ssandraOperatorProps } from './props';
+import { K8ssandraOperatorProps, ExistingK8ssandraOptions } from './props';
 import { K8SSANDRA } from './release';
 import { k8ssandraRenderer } from './renderer';
-import { k8ssandraValues } from './values';
-import { SitePlan } from '../../../core/plan';
-import { resolveExistingOperator, ExistingOperator } from '../../../operators/install/existing-operator';
+import { Fields } from '../../../core/manifests/value';
+import { orNone, withoutUndefined } from '../../../core/plan/absent';
+import { withoutVPrefix } from '../../../core/props/version';
+import { ExistingController, resolveExistingOperator } from '../../../operators/install/existing-operator';
+import { refuseUnsupportedByChart, podChartValues, pullSecretValues } from '../../../operators/install/helm';
+import { ChartRequest } from '../../../operators/install/installation';
 import { InstalledOperator } from '../../../operators/install/installed-by-construct';
-import { registerInstalledOperator } from '../../../operators/install/operator-conflicts';
-import { resolveWatchedNamespaces } from '../../../operators/install/watches';
-import { IClusterOperator } from '../../../render/operator/cluster-operator';
+import { resolveWatchedNamespaces, withOwnNamespace } from '../../../operators/install/watches';
+import { WatchedNamespaces } from '../../../operators/vendor/watched';
+import { IClusterOperator } from '../../../render/operator/installed-operator';
 import { Renderer } from '../../../render/renderer';
 
 /**
@@ -26,17 +29,8 @@ export class K8ssandraOperator extends InstalledOperator implements IClusterOper
    * @throws if the version is not supported
    */
   public static existing(options: ExistingK8ssandraOptions): IClusterOperator {
-    const path = 'K8ssandraOperator.existing';
-    const { version, namespaceName = 'k8ssandra-operator', watches, watchesAll } = options;
-    return new ExistingK8ssandra(
-      resolveExistingOperator(
-        path,
-        K8SSANDRA,
-        version,
-        namespaceName,
-        resolveWatchedNamespaces(path, watches, watchesAll, namespaceName),
-      ),
-    );
+    const instance = resolveExistingOperator(K8SSANDRA, { namespaceName: 'k8ssandra-operator' }, options);
+    return new ExistingController(instance, (operator, path) => k8ssandraRenderer(path, operator));
   }
 
   /**
@@ -44,34 +38,54 @@ export class K8ssandraOperator extends InstalledOperator implements IClusterOper
    */
   constructor(scope: Construct, id: string, props: K8ssandraOperatorProps) {
     super(scope, id);
-    this._install(
-      K8SSANDRA,
-      props,
-      (request) => {
-        const declared = resolveWatchedNamespaces(request.path, props.watches, props.watchesAll, request.namespaceName);
-        // For a cluster with Medusa, the operator looks for an old CronJob in its own namespace, and fails if it does
-        // not watch it.
-        const watched = declared === 'all' ? declared : [...new Set([...declared, request.namespaceName])].sort();
-        return {
-          watched,
-          environment: {},
-          controllers: {},
-          chartValues: (inherited) => k8ssandraValues(request, { ...props, ...inherited }, watched),
-        };
-      },
-      props.certManager,
-    );
-    registerInstalledOperator(this, this);
+    this._install(K8SSANDRA, props, (request) => {
+      // For a cluster with Medusa, the operator looks for an old CronJob in its own namespace, and fails if it does not
+      // watch it.
+      const watched = withOwnNamespace(request, resolveWatchedNamespaces(request, props));
+      return { watched, chartValues: (chart) => k8ssandraValues(chart, watched, withoutVPrefix(props.version)) };
+    });
   }
 
   /** @internal */
-  public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
-    return k8ssandraRenderer(path, this, namespaceName, site);
+  public _renderer(path: string): Renderer {
+    return k8ssandraRenderer(path, this);
   }
 }
 
-class ExistingK8ssandra extends ExistingOperator implements IClusterOperator {
-  public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
-    return k8ssandraRenderer(path, this, namespaceName, site);
-  }
+/** Returns the values for charts/k8ssandra-operator 1.32.5, and for the chart of cass-operator that it contains. */
+function k8ssandraValues(
+  { path, namespaceName, resources, pods, imageRegistry }: ChartRequest,
+  watched: WatchedNamespaces,
+  version: string,
+): Fields {
+  refuseUnsupportedByChart(path, pods, 'environment', 'nodeAffinity', 'priorityClass');
+  const registry = imageRegistry === undefined ? {} : { registry: imageRegistry };
+  const sharedValues = () =>
+    withoutUndefined({
+      ...podChartValues(path, pods),
+      ...pullSecretValues(pods),
+      podAnnotations: orNone(pods?.annotations),
+      resources: orNone(resources),
+      // With the charts' defaults, these complete the restricted Pod Security Standard.
+      securityContext: { capabilities: { drop: ['ALL'] }, seccompProfile: { type: 'RuntimeDefault' } },
+    });
+  return {
+    'global': withoutUndefined({
+      clusterScoped: watched === 'all' || watched.some((name) => name !== namespaceName),
+      ...(watched !== 'all' && { watchNamespaces: watched }),
+      commonLabels: orNone(pods?.labels),
+      // the images of the members' helpers, of Medusa and of Reaper
+      ...(imageRegistry !== undefined && { imageConfig: { defaults: { ...registry } } }),
+    }),
+    ...sharedValues(),
+    'image': { ...registry, tag: `v${version}` },
+    // The GitOps tool updates the CRDs. The chart's Job would download them from the internet.
+    'disableCrdUpgraderJob': true,
+    // The chart fails if it is rendered before cert-manager is installed. Synthesis checks that there is one.
+    'cass-operator': withoutUndefined({
+      ...sharedValues(),
+      image: orNone({ ...registry }),
+      disableCertManagerCheck: true,
+    }),
+  };
 }

@@ -8,8 +8,6 @@ import { clientService, podConnections, clusterNetworkPolicies } from './render/
 import { checkPlan } from './render/plan-check';
 import { withClusterProtection } from './render/prune-protection';
 import { withOperatorSteps } from './render/setup-task';
-import { SitePlan } from '../../../core/plan';
-import { checkOperatorUsable } from '../../../operators/custom-resources/custom-renderer';
 import { CustomWorkload, OperatorBehavior } from '../../../operators/custom-resources/custom-workload';
 import { registerManagingOperator } from '../../../operators/install/operator-conflicts';
 import { checkNoPullPolicy } from '../../../render/builtin/pods/pod-additions';
@@ -17,13 +15,7 @@ import { IInstalledOperator } from '../../../render/operator/installed-operator'
 import { Renderer } from '../../../render/renderer';
 
 /** Returns the renderer for a cluster on a version of k8ssandra-operator. `path`: the cluster's path, for messages. */
-export function k8ssandraRenderer(
-  path: string,
-  operator: IInstalledOperator,
-  namespaceName: string,
-  site: SitePlan,
-): Renderer {
-  checkOperatorUsable(operator, path, namespaceName, site);
+export function k8ssandraRenderer(path: string, operator: IInstalledOperator): Renderer {
   const name = `${operator.operatorName} ${operator.version}`;
   return {
     name,

@@ -8,19 +8,14 @@ import { flinkDeployment, FlinkOperatorConfig } from './render/flink-deployment'
 import { FLINK_CONFIG_MOUNT } from './render/state-guard';
 import { flinkOperatorValues } from './values';
 import { refuse } from '../../../core/guarantees/message';
-import { SitePlan, WorkloadPlan } from '../../../core/plan';
-import { InheritedProps } from '../../../core/platform/defaults';
+import { WorkloadPlan } from '../../../core/plan';
 import { formatValue } from '../../../core/props/values';
-import { checkOperatorUsable } from '../../../operators/custom-resources/custom-renderer';
 import { customJobWorkload } from '../../../operators/custom-resources/custom-workload';
 import { FreeFields } from '../../../operators/custom-resources/field-decisions';
-import { resolveExistingOperator, ExistingOperator } from '../../../operators/install/existing-operator';
+import { ExistingController, resolveExistingOperator } from '../../../operators/install/existing-operator';
 import { InstalledOperator } from '../../../operators/install/installed-by-construct';
-import { OperatorInstance } from '../../../operators/install/operator-instance';
-import { resourceQuantities } from '../../../operators/install/resources';
 import { resolveWatchedNamespaces } from '../../../operators/install/watches';
-import { IInstalledOperator } from '../../../render/operator/installed-operator';
-import { IStreamOperator } from '../../../render/operator/stream-operator';
+import { IStreamOperator } from '../../../render/operator/installed-operator';
 import { Renderer } from '../../../render/renderer';
 import { hasDeletedRecordsGuard } from '../deleted-records';
 
@@ -90,19 +85,10 @@ export class FlinkOperator extends InstalledOperator implements IStreamOperator 
    * @throws if the version is not supported
    */
   public static existing(options: ExistingFlinkOperatorOptions): IStreamOperator {
-    const path = 'FlinkOperator.existing';
-    const { version, namespaceName = 'flink-operator', watches, watchesAll } = options;
-    const installation = resolveExistingOperator(
-      path,
-      FLINK_OPERATOR,
-      version,
-      namespaceName,
-      resolveWatchedNamespaces(path, watches, watchesAll, namespaceName),
-    );
-    return new ExistingFlinkOperator(
-      installation,
-      resolveDeploymentOptions(path, options),
-      options.namespaceName !== undefined,
+    const instance = resolveExistingOperator(FLINK_OPERATOR, { namespaceName: 'flink-operator' }, options);
+    const deploymentOptions = resolveDeploymentOptions('FlinkOperator.existing', options);
+    return new ExistingController(instance, ({ version }) =>
+      flinkRenderer({ version, operatorNamespace: options.namespaceName, ...deploymentOptions }),
     );
   }
 
@@ -125,55 +111,15 @@ export class FlinkOperator extends InstalledOperator implements IStreamOperator 
         change: 'remove one of them',
       });
     }
-    const resources = {
-      operator: resourceQuantities(path, props.resources),
-      webhook: resourceQuantities(path, props.webhookResources),
-    };
-    this._install(
-      FLINK_OPERATOR,
-      props,
-      (request) => {
-        const watched = resolveWatchedNamespaces(request.path, props.watches, props.watchesAll, request.namespaceName);
-        const chartValues = (inherited: InheritedProps) =>
-          flinkOperatorValues(request, { ...props, ...inherited }, watched, resources);
-        return { watched, environment: {}, controllers: {}, needsCertManager: props.webhook ?? true, chartValues };
-      },
-      props.certManager,
-    );
+    this._install(FLINK_OPERATOR, props, (request) => {
+      const watched = resolveWatchedNamespaces(request, props);
+      const needsCertManager = props.webhook ?? true;
+      return { watched, needsCertManager, chartValues: (chart) => flinkOperatorValues(chart, watched, props) };
+    });
   }
 
   /** @internal */
-  public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
-    return resolveRenderer(this, path, namespaceName, site, this.deploymentOptions);
+  public _renderer(): Renderer {
+    return flinkRenderer({ version: this.version, operatorNamespace: this.namespaceName, ...this.deploymentOptions });
   }
-}
-
-class ExistingFlinkOperator extends ExistingOperator implements IStreamOperator {
-  constructor(
-    installation: OperatorInstance,
-    private readonly deploymentOptions: DeploymentOptions,
-    private readonly hasKnownNamespace: boolean,
-  ) {
-    super(installation);
-  }
-
-  public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
-    return resolveRenderer(this, path, namespaceName, site, this.deploymentOptions, this.hasKnownNamespace);
-  }
-}
-
-function resolveRenderer(
-  operator: IInstalledOperator,
-  path: string,
-  namespaceName: string,
-  site: SitePlan,
-  deploymentOptions: DeploymentOptions,
-  hasKnownNamespace = true,
-): Renderer {
-  checkOperatorUsable(operator, path, namespaceName, site);
-  return flinkRenderer({
-    version: operator.version,
-    ...(hasKnownNamespace && { operatorNamespace: operator.namespaceName }),
-    ...deploymentOptions,
-  });
 }

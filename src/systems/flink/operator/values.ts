@@ -1,9 +1,8 @@
 import { FlinkOperatorProps } from './props';
 import { orNone, withoutUndefined } from '../../../core/plan/absent';
 import { imageRepositoryValues, podChartValues, pullSecretValues } from '../../../operators/install/helm';
-import { InstallRequest } from '../../../operators/install/installation';
+import { ChartRequest, resourceQuantities } from '../../../operators/install/installation';
 import { softSpreadConstraints } from '../../../operators/vendor/controller';
-import { Quantities } from '../../../operators/vendor/controller-settings';
 import { WatchedNamespaces } from '../../../operators/vendor/watched';
 import { addedVariables } from '../../../render/builtin/pods/environment';
 
@@ -20,16 +19,13 @@ const CHART_SETTINGS: Record<string, string> = {
 
 /** Returns the values for the chart: helm/flink-kubernetes-operator/values.yaml at the tag release-1.15.0. */
 export function flinkOperatorValues(
-  request: InstallRequest,
-  props: FlinkOperatorProps,
+  { path, site, replicas, isReplicated, resources, pods, imageRegistry }: ChartRequest,
   watched: WatchedNamespaces,
-  resources: { readonly operator?: Quantities; readonly webhook?: Quantities },
+  { webhook = true, webhookResources, keystoreSecret }: FlinkOperatorProps,
 ): Record<string, any> {
-  const { imageRegistry, pods, webhook = true, keystoreSecret } = props;
-  const isReplicated = request.replicas !== undefined && request.replicas > 1;
   return withoutUndefined({
     ...(watched !== 'all' && { watchNamespaces: watched }),
-    replicas: request.replicas,
+    replicas,
     ...(isReplicated && {
       defaultConfiguration: { 'flink-conf.yaml': leaderElectionConfig() },
       strategy: { type: 'RollingUpdate' },
@@ -40,12 +36,12 @@ export function flinkOperatorValues(
       ...(isReplicated && {
         topologySpreadConstraints: softSpreadConstraints(
           { 'app.kubernetes.io/name': 'flink-kubernetes-operator' },
-          request.site,
+          site,
         ),
       }),
-      resources: resources.operator,
-      ...(resources.webhook && { webhook: { resources: resources.webhook } }),
-      ...podChartValues(request.path, pods),
+      resources,
+      ...(webhookResources && { webhook: { resources: resourceQuantities(path, webhookResources) } }),
+      ...podChartValues(path, pods),
       labels: orNone(pods?.labels),
       annotations: orNone(pods?.annotations),
       env: orNone(addedVariables(pods)),

@@ -11,7 +11,7 @@ import { Rule } from '../../../core/guarantees/rule';
 import { addValidation } from '../../../core/guarantees/validation';
 import { indexBy } from '../../../core/manifests/lookups';
 import { DestinationPlan, GuaranteeFacts } from '../../../core/plan';
-import { IClusterOperator } from '../../../render/operator/cluster-operator';
+import { IClusterOperator } from '../../../render/operator/installed-operator';
 import { ClusterUsers } from '../../../workloads/cluster/clients/cluster-users';
 import { hasPassword } from '../../../workloads/cluster/clients/connection-secrets';
 import { Connection } from '../../../workloads/cluster/clients/grant-values';

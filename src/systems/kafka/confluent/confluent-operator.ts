@@ -4,14 +4,11 @@ import { CONFLUENT } from './release';
 import { confluentRenderer } from './renderer';
 import { resolveChartVersion, confluentValues } from './values';
 import { refuse } from '../../../core/guarantees/message';
-import { SitePlan } from '../../../core/plan';
 import { isNamespaceName } from '../../../core/props/namespace';
-import { resolveExistingOperator, ExistingOperator } from '../../../operators/install/existing-operator';
+import { ExistingController, resolveExistingOperator } from '../../../operators/install/existing-operator';
 import { InstalledOperator } from '../../../operators/install/installed-by-construct';
-import { registerInstalledOperator } from '../../../operators/install/operator-conflicts';
-import { OperatorInstance } from '../../../operators/install/operator-instance';
-import { resolveWatchedNamespaces } from '../../../operators/install/watches';
-import { IClusterOperator } from '../../../render/operator/cluster-operator';
+import { resolveWatchedNamespaces, withOwnNamespace } from '../../../operators/install/watches';
+import { IClusterOperator } from '../../../render/operator/installed-operator';
 import { Renderer } from '../../../render/renderer';
 
 /**
@@ -29,12 +26,9 @@ export class ConfluentOperator extends InstalledOperator implements IClusterOper
    * @throws if the version is not supported
    */
   public static existing(options: ExistingConfluentOptions): IClusterOperator {
-    const path = 'ConfluentOperator.existing';
-    const { version, namespaceName = 'confluent', watches, watchesAll, globalLicense = false } = options;
-    const watched = resolveWatchedNamespaces(path, watches, watchesAll, namespaceName);
-    return new ExistingConfluent(
-      resolveExistingOperator(path, CONFLUENT, version, namespaceName, watched),
-      globalLicense,
+    const instance = resolveExistingOperator(CONFLUENT, { namespaceName: 'confluent' }, options);
+    return new ExistingController(instance, (operator, path) =>
+      confluentRenderer(path, operator, options.globalLicense ?? false),
     );
   }
 
@@ -59,35 +53,14 @@ export class ConfluentOperator extends InstalledOperator implements IClusterOper
     }
     this.globalLicense = licenseSecret !== undefined;
     this._install(CONFLUENT, props, (request) => {
-      const declared = resolveWatchedNamespaces(path, props.watches, props.watchesAll, request.namespaceName);
-      const watched = declared === 'all' ? declared : [...new Set([...declared, request.namespaceName])].sort();
+      const watched = withOwnNamespace(request, resolveWatchedNamespaces(request, props));
       const chartVersion = resolveChartVersion(path, props);
-      return {
-        watched,
-        environment: {},
-        controllers: {},
-        chartVersion,
-        chartValues: (inherited) => confluentValues(request, { ...props, ...inherited }, watched),
-      };
+      return { watched, chartVersion, chartValues: (chart) => confluentValues(chart, watched, licenseSecret) };
     });
-    registerInstalledOperator(this, this);
   }
 
   /** @internal */
-  public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
-    return confluentRenderer(path, this, namespaceName, site, this.globalLicense);
-  }
-}
-
-class ExistingConfluent extends ExistingOperator implements IClusterOperator {
-  constructor(
-    installation: OperatorInstance,
-    private readonly globalLicense: boolean,
-  ) {
-    super(installation);
-  }
-
-  public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
-    return confluentRenderer(path, this, namespaceName, site, this.globalLicense);
+  public _renderer(path: string): Renderer {
+    return confluentRenderer(path, this, this.globalLicense);
   }
 }

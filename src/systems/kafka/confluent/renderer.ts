@@ -4,8 +4,6 @@ import { LATEST_DOCS } from './release';
 import { checkPlan } from './render/plan-check';
 import { ConfluentWorkload } from './workload';
 import { warn } from '../../../core/guarantees/message';
-import { SitePlan } from '../../../core/plan';
-import { checkOperatorUsable } from '../../../operators/custom-resources/custom-renderer';
 import { registerManagingOperator } from '../../../operators/install/operator-conflicts';
 import { IInstalledOperator } from '../../../render/operator/installed-operator';
 import { Renderer } from '../../../render/renderer';
@@ -14,16 +12,13 @@ import { Renderer } from '../../../render/renderer';
  * Returns the renderer for a cluster on Confluent for Kubernetes. The operator has no users, so clients keep the
  * certificates of built-in objects. The pods get the labels of built-in objects too.
  * @param path the cluster's path, for messages
- * @throws if the operator does not watch the namespace, or does not support the Kubernetes version
  */
 export function confluentRenderer(
   path: string,
   operator: IInstalledOperator,
-  namespaceName: string,
-  site: SitePlan,
+
   globalLicense: boolean,
 ): Renderer {
-  checkOperatorUsable(operator, path, namespaceName, site);
   const name = `${operator.operatorName} ${operator.version}`;
   return {
     name,
@@ -32,7 +27,7 @@ export function confluentRenderer(
     issuesCertificates: false,
     render: (scope, plan) => {
       checkPlan(path, plan);
-      registerManagingOperator(scope, operator, namespaceName);
+      registerManagingOperator(scope, operator, plan.namespaceName);
       const workload = new ConfluentWorkload(scope, plan, {
         name,
         version: operator.version,

@@ -5,9 +5,8 @@ import { Fields } from '../../../core/manifests/value';
 import { orNone, withoutUndefined } from '../../../core/plan/absent';
 import { formatValue } from '../../../core/props/values';
 import { withoutVPrefix } from '../../../core/props/version';
-import { softAntiAffinity, podChartValues } from '../../../operators/install/helm';
-import { InstallRequest } from '../../../operators/install/installation';
-import { resourceQuantities } from '../../../operators/install/resources';
+import { podChartValues, resolveSolePullSecret, softAntiAffinity } from '../../../operators/install/helm';
+import { ChartRequest } from '../../../operators/install/installation';
 import { isVersion } from '../../../operators/vendor/entry';
 import { WatchedNamespaces } from '../../../operators/vendor/watched';
 import { addedVariables } from '../../../render/builtin/pods/environment';
@@ -18,31 +17,20 @@ export const OPERATOR_LABELS = { app: 'confluent-operator' };
 
 /** Returns the values for the chart. */
 export function confluentValues(
-  { path, replicas, site }: InstallRequest,
-  props: ConfluentOperatorProps,
+  { path, site, replicas, isReplicated, resources, pods, imageRegistry }: ChartRequest,
   watched: WatchedNamespaces,
+  licenseSecret?: string,
 ): Fields {
-  const { pods, imageRegistry, licenseSecret } = props;
-  const antiAffinity = (replicas ?? 1) > 1 ? softAntiAffinity(OPERATOR_LABELS, site) : undefined;
+  const antiAffinity = isReplicated ? softAntiAffinity(OPERATOR_LABELS, site) : undefined;
   const { affinity, nodeSelector, ...placement } = podChartValues(path, pods, antiAffinity);
-  const [pullSecret, ...otherSecrets] = pods?.imagePullSecrets ?? [];
-  if (otherSecrets.length > 0) {
-    refuse({
-      path,
-      what: 'pods.imagePullSecrets',
-      got: `${otherSecrets.length + 1}`,
-      expected: 'only one, because the chart supports no more',
-      change: 'put the credentials of all registries into one Secret',
-    });
-  }
   return withoutUndefined({
     // kRaftEnabled lets the operator write the cluster ID into PersistentVolumes, which needs cluster-wide permissions
     ...(watched === 'all' ? { namespaced: false, kRaftEnabled: true } : { namespaced: true, namespaceList: watched }),
     ...(licenseSecret !== undefined && { license: { secretRef: licenseSecret } }),
     ...(imageRegistry !== undefined && { image: { registry: imageRegistry } }),
-    imagePullSecretRef: pullSecret,
+    imagePullSecretRef: resolveSolePullSecret(path, pods),
     replicas,
-    resources: orNone(resourceQuantities(path, props.resources)),
+    resources: orNone(resources),
     affinity: withNodeSelector(affinity, nodeSelector),
     // https://github.com/confluentinc/confluent-kubernetes-examples/tree/master/security/openshift-security
     ...(site.admission?.assignsUsers && { podSecurity: { enabled: false } }),

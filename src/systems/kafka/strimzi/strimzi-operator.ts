@@ -1,25 +1,19 @@
-import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
 import { installDrainCleaner } from './drain-cleaner/drain-cleaner';
-import { ExistingStrimziOptions, StrimziOperatorProps } from './props';
+import { StrimziOperatorProps, ExistingStrimziOptions } from './props';
 import { STRIMZI } from './release';
 import { strimziRenderer } from './renderer';
-import { strimziValues } from './values';
 import { refuse } from '../../../core/guarantees/message';
-import { SitePlan } from '../../../core/plan';
-import { resolveExistingOperator, ExistingOperator } from '../../../operators/install/existing-operator';
-import { Installation, getInstalledObject } from '../../../operators/install/installation';
-import { registerInstalledOperator } from '../../../operators/install/operator-conflicts';
-import {
-  checkKubernetes,
-  checkWatches,
-  OperatorInstance,
-  watchedNamespaceNames,
-} from '../../../operators/install/operator-instance';
-import { resourceQuantities } from '../../../operators/install/resources';
-import { resolveWatchedNamespaces } from '../../../operators/install/watches';
-import { IClusterOperator } from '../../../render/operator/cluster-operator';
-import { IInstalledOperator } from '../../../render/operator/installed-operator';
+import { orNone, withoutUndefined } from '../../../core/plan/absent';
+import { ExistingController, resolveExistingOperator } from '../../../operators/install/existing-operator';
+import { podChartValues, pullSecretValues } from '../../../operators/install/helm';
+import { ChartRequest } from '../../../operators/install/installation';
+import { InstalledOperator } from '../../../operators/install/installed-by-construct';
+import { resolveWatchedNamespaces, withOwnNamespace } from '../../../operators/install/watches';
+import { softSpreadConstraints } from '../../../operators/vendor/controller';
+import { WatchedNamespaces } from '../../../operators/vendor/watched';
+import { addedVariables } from '../../../render/builtin/pods/environment';
+import { IClusterOperator } from '../../../render/operator/installed-operator';
 import { Renderer } from '../../../render/renderer';
 
 /**
@@ -29,30 +23,19 @@ import { Renderer } from '../../../render/renderer';
  * Its own namespace and those that it watches must exist. If its CRDs were deleted, all Kafka clusters would be
  * deleted, so they have annotations that prevent GitOps tools from pruning them.
  */
-export class StrimziOperator extends Construct implements IClusterOperator {
+export class StrimziOperator extends InstalledOperator implements IClusterOperator {
   /**
    * Refers to an existing Strimzi, by default in the namespace `strimzi`. Nothing is rendered and no files are read.
    *
    * @throws if the version is not supported
    */
   public static existing(options: ExistingStrimziOptions): IClusterOperator {
-    const path = 'StrimziOperator.existing';
-    const { version, namespaceName = 'strimzi', watches, watchesAll, drainCleaner } = options;
-    const watched = resolveWatchedNamespaces(path, watches, watchesAll, namespaceName);
-    return new ExistingStrimzi(
-      resolveExistingOperator(path, STRIMZI, version, namespaceName, watched),
-      drainCleaner ?? false,
+    const instance = resolveExistingOperator(STRIMZI, { namespaceName: 'strimzi' }, options);
+    return new ExistingController(instance, (operator, path) =>
+      strimziRenderer(path, operator, options.drainCleaner ?? false),
     );
   }
 
-  public readonly operatorName = STRIMZI.name;
-  public readonly version: string;
-  public readonly namespaceName: string;
-  public readonly watchedNamespaces?: string[];
-  /** Its CustomResourceDefinitions. Empty if Helm installs them. */
-  public readonly definitions: ApiObject[];
-  private readonly installation: Installation;
-  private readonly installations: Installation[];
   private readonly hasDrainCleaner: boolean;
 
   /**
@@ -61,14 +44,10 @@ export class StrimziOperator extends Construct implements IClusterOperator {
    */
   constructor(scope: Construct, id: string, props: StrimziOperatorProps) {
     super(scope, id);
-    this.installation = new Installation(this, STRIMZI, props, (request) => {
-      const declared = resolveWatchedNamespaces(request.path, props.watches, props.watchesAll, request.namespaceName);
-      const watched =
-        request.byGitOpsTool && declared !== 'all'
-          ? [...new Set([...declared, request.namespaceName])].sort()
-          : declared;
+    this._install(STRIMZI, props, (request) => {
+      const declared = resolveWatchedNamespaces(request, props);
+      const watched = request.byGitOpsTool ? withOwnNamespace(request, declared) : declared;
       const watchesOtherNamespaces = watched === 'all' || watched.some((name) => name !== request.namespaceName);
-      const resources = resourceQuantities(request.path, props.resources);
       return {
         watched,
         environment: {
@@ -80,16 +59,10 @@ export class StrimziOperator extends Construct implements IClusterOperator {
             STRIMZI_IMAGE_PULL_SECRETS: props.pods.imagePullSecrets.join(','),
           }),
         },
-        controllers: { 'strimzi-cluster-operator': { replicas: request.replicas, resources } },
-        chartValues: (inherited) =>
-          strimziValues(request, { ...props, ...inherited }, watched, watchesOtherNamespaces, resources),
+        chartValues: (chart) => strimziValues(chart, watched, watchesOtherNamespaces),
       };
     });
-    const { instance, definitions } = this.installation;
-    this.version = instance.version;
-    this.namespaceName = instance.namespaceName;
-    this.watchedNamespaces = watchedNamespaceNames(instance);
-    this.definitions = definitions;
+
     const { drainCleanerVersion } = props;
     if (drainCleanerVersion !== undefined && props.drainCleaner) {
       refuse({
@@ -100,60 +73,45 @@ export class StrimziOperator extends Construct implements IClusterOperator {
         change: 'remove one of them',
       });
     }
-    registerInstalledOperator(this, this);
-    const addOns =
-      drainCleanerVersion === undefined
-        ? []
-        : [installDrainCleaner(this, drainCleanerVersion, props, props.certManager)];
-    this.installations = [this.installation, ...addOns];
-    this.hasDrainCleaner = this.installations.length > 1 || (props.drainCleaner ?? false);
+    if (drainCleanerVersion !== undefined)
+      this._installations.push(installDrainCleaner(this, drainCleanerVersion, props));
+    this.hasDrainCleaner = drainCleanerVersion !== undefined || (props.drainCleaner ?? false);
   }
 
   /** @internal */
-  public _checkWatches(path: string, namespaceName: string): void {
-    checkWatches(path, namespaceName, this.installation.instance);
-  }
-
-  /** @internal */
-  public _checkKubernetes(path: string, minor?: number): void {
-    checkKubernetes(path, minor, this.installation.instance);
-  }
-
-  /** @internal */
-  public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
-    return resolveRenderer(this, path, namespaceName, site, this.hasDrainCleaner);
-  }
-
-  /**
-   * Returns an object, for patches. A patched object is marked.
-   * @throws if the object does not exist; the error lists the existing objects
-   */
-  public object(kind: string, name: string): ApiObject {
-    return getInstalledObject(this.node.path, this.installations, kind, name);
+  public _renderer(path: string): Renderer {
+    return strimziRenderer(path, this, this.hasDrainCleaner);
   }
 }
 
-class ExistingStrimzi extends ExistingOperator implements IClusterOperator {
-  constructor(
-    installation: OperatorInstance,
-    private readonly hasDrainCleaner: boolean,
-  ) {
-    super(installation);
-  }
+/** Labels of the chart's pods. Its values can't change them. */
+const OPERATOR_LABELS = { name: 'strimzi-cluster-operator' };
 
-  public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
-    return resolveRenderer(this, path, namespaceName, site, this.hasDrainCleaner);
-  }
-}
-
-function resolveRenderer(
-  operator: IInstalledOperator,
-  path: string,
-  namespaceName: string,
-  site: SitePlan,
-  drainCleaner: boolean,
-): Renderer {
-  operator._checkWatches(path, namespaceName);
-  operator._checkKubernetes(path, site.kubernetesMinor);
-  return strimziRenderer(path, operator, drainCleaner);
+/** Returns the values for Strimzi's chart: helm-charts/helm3/strimzi-kafka-operator/values.yaml at the tag 1.2.0. */
+function strimziValues(
+  { path, namespaceName, site, replicas, isReplicated, resources, pods, imageRegistry }: ChartRequest,
+  watched: WatchedNamespaces,
+  watchesOtherNamespaces: boolean,
+): Record<string, any> {
+  const image = {
+    ...pullSecretValues(pods),
+    ...(watchesOtherNamespaces && { operatorNamespaceLabels: `kubernetes.io/metadata.name=${namespaceName}` }),
+  };
+  return withoutUndefined({
+    ...(watched === 'all'
+      ? { watchAnyNamespace: true }
+      : withoutUndefined({ watchNamespaces: orNone(watched.filter((name) => name !== namespaceName)) })),
+    replicas,
+    ...(isReplicated && {
+      podDisruptionBudget: { enabled: true },
+      topologySpreadConstraints: softSpreadConstraints(OPERATOR_LABELS, site),
+    }),
+    defaultImageRegistry: imageRegistry,
+    resources,
+    image: orNone(image),
+    ...podChartValues(path, pods),
+    labels: orNone(pods?.labels),
+    annotations: orNone(pods?.annotations),
+    extraEnvs: orNone(addedVariables(pods)),
+  });
 }

@@ -1,4 +1,3 @@
-import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
 import { installBackupPlugin } from './backup-plugin/backup-plugin';
 import { CloudNativePgProps, ExistingCloudNativePgOptions } from './props';
@@ -6,18 +5,12 @@ import { CLOUD_NATIVE_PG } from './release';
 import { cloudNativePgRenderer } from './renderer';
 import { resolveChartVersion, cloudNativePgValues } from './values';
 import { refuse } from '../../../core/guarantees/message';
-import { SitePlan } from '../../../core/plan';
 import { formatValue } from '../../../core/props/values';
-import { resolveExistingOperator, ExistingOperator } from '../../../operators/install/existing-operator';
-import { Installation, getInstalledObject } from '../../../operators/install/installation';
+import { ExistingController, resolveExistingOperator } from '../../../operators/install/existing-operator';
 import { InstalledOperator } from '../../../operators/install/installed-by-construct';
-import { registerInstalledOperator } from '../../../operators/install/operator-conflicts';
-import { resourceQuantities } from '../../../operators/install/resources';
-import { resolveWatchedNamespaces } from '../../../operators/install/watches';
-import { WatchedNamespaces } from '../../../operators/vendor/watched';
+import { resolveWatchedNamespaces, withOwnNamespace } from '../../../operators/install/watches';
 import { mergeEnvVars } from '../../../render/builtin/pods/environment';
-import { IClusterOperator } from '../../../render/operator/cluster-operator';
-import { IInstalledOperator } from '../../../render/operator/installed-operator';
+import { IClusterOperator } from '../../../render/operator/installed-operator';
 import { Renderer } from '../../../render/renderer';
 
 /** The variable with the watched namespaces: docs/src/operator_conf.md. */
@@ -40,20 +33,13 @@ export class CloudNativePg extends InstalledOperator implements IClusterOperator
    * @throws if the version is not supported
    */
   public static existing(options: ExistingCloudNativePgOptions): IClusterOperator {
-    const path = 'CloudNativePg.existing';
-    const { version, namespaceName = 'cnpg-system', watches } = options;
-    return new ExistingCloudNativePg(
-      resolveExistingOperator(
-        path,
-        CLOUD_NATIVE_PG,
-        version,
-        namespaceName,
-        resolveWatches(path, watches, namespaceName),
-      ),
-    );
+    checkWatches('CloudNativePg.existing', options.watches);
+    const usual = { namespaceName: 'cnpg-system', watchesAll: true };
+    const instance = resolveExistingOperator(CLOUD_NATIVE_PG, usual, options);
+    return new ExistingController(instance, (operator, path) => cloudNativePgRenderer(path, operator, false));
   }
 
-  private readonly backupPlugin?: Installation;
+  private readonly hasBackupPlugin: boolean;
 
   /**
    * @throws if the release is missing in the repository or was changed, if the Kubernetes version is not supported, or
@@ -62,7 +48,7 @@ export class CloudNativePg extends InstalledOperator implements IClusterOperator
   constructor(scope: Construct, id: string, props: CloudNativePgProps) {
     super(scope, id);
     const { path } = this.node;
-    const { backupPluginVersion, pods } = props;
+    const { backupPluginVersion, pods, watches } = props;
     const unused = (['backupPluginChartVersion', 'certManager'] as const).find((name) => props[name] !== undefined);
     if (backupPluginVersion === undefined && unused !== undefined) {
       refuse({
@@ -83,60 +69,30 @@ export class CloudNativePg extends InstalledOperator implements IClusterOperator
       });
     }
     this._install(CLOUD_NATIVE_PG, props, (request) => {
-      const declared = resolveWatches(path, props.watches, request.namespaceName);
+      checkWatches(path, watches);
+      const declared = resolveWatchedNamespaces(request, { watches, watchesAll: !watches });
       // The operator finds plugins in its own namespace, but only if it watches it.
-      const watched = declared === 'all' ? declared : [...new Set([...declared, request.namespaceName])].sort();
+      const watched = withOwnNamespace(request, declared);
       const environment: Record<string, string> = watched === 'all' ? {} : { [WATCH_VARIABLE]: watched.join(',') };
-      const resources = resourceQuantities(path, props.resources);
       return {
         watched,
         environment,
-        controllers: { [CLOUD_NATIVE_PG.controllers[0].name]: { replicas: request.replicas, resources } },
         chartVersion: resolveChartVersion(request, 'chartVersion', props.chartVersion, CLOUD_NATIVE_PG, props.version),
-        chartValues: (inherited) =>
-          cloudNativePgValues(
-            request,
-            { ...props, ...inherited },
-            mergeEnvVars(path, id, environment, inherited.pods),
-            resources,
-          ),
+        chartValues: (chart) =>
+          cloudNativePgValues(chart, props.version, mergeEnvVars(path, id, environment, chart.pods)),
       };
     });
-    registerInstalledOperator(this, this);
-    this.backupPlugin =
-      backupPluginVersion === undefined ? undefined : installBackupPlugin(this, backupPluginVersion, props);
-  }
-
-  /** The CustomResourceDefinitions of the operator and of its backup plugin. Empty if a GitOps tool installs them. */
-  public get definitions(): ApiObject[] {
-    return this.installations().flatMap(({ definitions }) => definitions);
-  }
-
-  /**
-   * Returns an object of the operator or of its backup plugin, for patches. A patched object is marked.
-   * @throws if the object does not exist; the error lists the existing objects
-   */
-  public object(kind: string, name: string): ApiObject {
-    return getInstalledObject(this.node.path, this.installations(), kind, name);
+    this.hasBackupPlugin = backupPluginVersion !== undefined;
+    if (this.hasBackupPlugin) this._installations.push(installBackupPlugin(this, backupPluginVersion!, props));
   }
 
   /** @internal */
-  public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
-    return resolveRenderer(this, path, namespaceName, site, this.backupPlugin === undefined);
-  }
-
-  private installations(): Installation[] {
-    return [this._installation, ...(this.backupPlugin ? [this.backupPlugin] : [])];
+  public _renderer(path: string): Renderer {
+    return cloudNativePgRenderer(path, this, !this.hasBackupPlugin);
   }
 }
 
-class ExistingCloudNativePg extends ExistingOperator implements IClusterOperator {
-  public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
-    return resolveRenderer(this, path, namespaceName, site, false);
-  }
-}
-
-function resolveWatches(path: string, watches: string[] | undefined, operatorNamespace: string): WatchedNamespaces {
+function checkWatches(path: string, watches: string[] | undefined): void {
   if (watches?.length === 0) {
     refuse({
       path,
@@ -146,17 +102,4 @@ function resolveWatches(path: string, watches: string[] | undefined, operatorNam
       change: 'name the namespaces of the clusters, or remove watches for all',
     });
   }
-  return watches === undefined ? 'all' : resolveWatchedNamespaces(path, watches, false, operatorNamespace);
-}
-
-function resolveRenderer(
-  operator: IInstalledOperator,
-  path: string,
-  namespaceName: string,
-  site: SitePlan,
-  lacksPlugin: boolean,
-): Renderer {
-  operator._checkWatches(path, namespaceName);
-  operator._checkKubernetes(path, site.kubernetesMinor);
-  return cloudNativePgRenderer(path, operator, lacksPlugin);
 }

@@ -1,4 +1,3 @@
-import { CloudNativePgProps } from './props';
 import { CHART_REPOSITORY } from './release';
 import { refuse } from '../../../core/guarantees/message';
 import { Fields } from '../../../core/manifests/value';
@@ -7,9 +6,8 @@ import { orNone, withoutUndefined } from '../../../core/plan/absent';
 import { formatValue } from '../../../core/props/values';
 import { withoutVPrefix } from '../../../core/props/version';
 import { imageRepositoryValues, podChartValues, pullSecretValues } from '../../../operators/install/helm';
-import { InstallRequest } from '../../../operators/install/installation';
+import { ChartRequest, InstallRequest } from '../../../operators/install/installation';
 import { softSpreadConstraints } from '../../../operators/vendor/controller';
-import { Quantities } from '../../../operators/vendor/controller-settings';
 import { CatalogueEntry, isVersion } from '../../../operators/vendor/entry';
 
 /** A label of the operator's pods, in the release and in the chart. */
@@ -17,19 +15,18 @@ export const OPERATOR_LABELS = { 'app.kubernetes.io/name': 'cloudnative-pg' };
 
 /** Returns the values for the operator's chart: charts/cloudnative-pg/values.yaml 0.29.0. */
 export function cloudNativePgValues(
-  request: InstallRequest,
-  { version, pods, imageRegistry }: CloudNativePgProps,
+  { path, site, replicas, isReplicated, resources, pods, imageRegistry }: ChartRequest,
+  version: string,
   additionalEnv: Fields[],
-  resources: Quantities | undefined,
 ): Fields {
   return withoutUndefined({
     image: { ...imageRepositoryValues(imageRegistry, 'cloudnative-pg/cloudnative-pg'), tag: version },
-    replicaCount: request.replicas,
-    ...((request.replicas ?? 1) > 1 && {
-      topologySpreadConstraints: softSpreadConstraints(OPERATOR_LABELS, request.site),
+    replicaCount: replicas,
+    ...(isReplicated && {
+      topologySpreadConstraints: softSpreadConstraints(OPERATOR_LABELS, site),
     }),
     resources,
-    ...sharedPodValues(request.path, pods),
+    ...sharedPodValues(path, pods),
     additionalEnv: orNone(additionalEnv),
   });
 }

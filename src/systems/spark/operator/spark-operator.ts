@@ -1,20 +1,20 @@
 import { Construct } from 'constructs';
 import { BATCH_OPERATIONS, STREAM_OPERATIONS } from './operations';
-import { ExistingSparkOperatorOptions, SparkOperatorProps } from './props';
+import { SparkOperatorProps, ExistingSparkOperatorOptions } from './props';
 import { SPARK_OPERATOR } from './release';
 import { sparkObjects } from './render/objects';
-import { sparkOperatorValues } from './values';
-import { SitePlan } from '../../../core/plan';
-import { checkOperatorUsable } from '../../../operators/custom-resources/custom-renderer';
+import { orNone, withoutUndefined } from '../../../core/plan/absent';
 import { customJobWorkload } from '../../../operators/custom-resources/custom-workload';
 import { FreeFields } from '../../../operators/custom-resources/field-decisions';
-import { resolveExistingOperator, ExistingOperator } from '../../../operators/install/existing-operator';
+import { ExistingController, resolveExistingOperator } from '../../../operators/install/existing-operator';
+import { podChartValues, pullSecretValues } from '../../../operators/install/helm';
+import { ChartRequest, resourceQuantities } from '../../../operators/install/installation';
 import { InstalledOperator } from '../../../operators/install/installed-by-construct';
-import { OperatorInstance } from '../../../operators/install/operator-instance';
-import { resourceQuantities } from '../../../operators/install/resources';
 import { resolveWatchedNamespaces } from '../../../operators/install/watches';
-import { IBatchOperator } from '../../../render/operator/batch-operator';
-import { IStreamOperator } from '../../../render/operator/stream-operator';
+import { softSpreadConstraints } from '../../../operators/vendor/controller';
+import { WatchedNamespaces } from '../../../operators/vendor/watched';
+import { addedVariables } from '../../../render/builtin/pods/environment';
+import { IBatchOperator, IStreamOperator } from '../../../render/operator/installed-operator';
 import { Renderer } from '../../../render/renderer';
 
 const FREE_SPEC_FIELDS = ['batchScheduler', 'batchSchedulerOptions', 'deps'];
@@ -55,13 +55,8 @@ export class SparkOperator extends InstalledOperator implements ISparkOperator {
    * @throws if the version is not supported
    */
   public static existing(options: ExistingSparkOperatorOptions): ISparkOperator {
-    const path = 'SparkOperator.existing';
-    const { version, namespaceName = 'spark-operator', watches, watchesAll, volcano = false } = options;
-    const watched = resolveWatchedNamespaces(path, watches, watchesAll, namespaceName);
-    return new ExistingSparkOperator(
-      resolveExistingOperator(path, SPARK_OPERATOR, version, namespaceName, watched),
-      volcano,
-    );
+    const instance = resolveExistingOperator(SPARK_OPERATOR, { namespaceName: 'spark-operator' }, options);
+    return new ExistingController(instance, ({ version }) => sparkRenderer(version, options.volcano ?? false));
   }
 
   private readonly usesVolcano: boolean;
@@ -72,40 +67,55 @@ export class SparkOperator extends InstalledOperator implements ISparkOperator {
    */
   constructor(scope: Construct, id: string, props: SparkOperatorProps) {
     super(scope, id);
-    const { path } = this.node;
     this.usesVolcano = props.volcano ?? false;
-    const resources = {
-      controller: resourceQuantities(path, props.resources),
-      webhook: resourceQuantities(path, props.webhookResources),
-    };
     this._install(SPARK_OPERATOR, props, (request) => {
-      const watched = resolveWatchedNamespaces(request.path, props.watches, props.watchesAll, request.namespaceName);
-      return {
-        watched,
-        environment: {},
-        controllers: {},
-        chartValues: (inherited) => sparkOperatorValues(request, { ...props, ...inherited }, watched, resources),
-      };
+      const watched = resolveWatchedNamespaces(request, props);
+      return { watched, chartValues: (chart) => sparkOperatorValues(chart, watched, props) };
     });
   }
 
   /** @internal */
-  public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
-    checkOperatorUsable(this, path, namespaceName, site);
+  public _renderer(): Renderer {
     return sparkRenderer(this.version, this.usesVolcano);
   }
 }
 
-class ExistingSparkOperator extends ExistingOperator implements ISparkOperator {
-  constructor(
-    instance: OperatorInstance,
-    private readonly usesVolcano: boolean,
-  ) {
-    super(instance);
-  }
-
-  public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
-    checkOperatorUsable(this, path, namespaceName, site);
-    return sparkRenderer(this.version, this.usesVolcano);
-  }
+/** Returns the values for the chart: charts/spark-operator-chart/values.yaml at the tag v2.5.2. */
+function sparkOperatorValues(
+  { path, site, replicas, isReplicated, resources: controller, pods, imageRegistry }: ChartRequest,
+  watched: WatchedNamespaces,
+  { volcano, webhookResources }: SparkOperatorProps,
+): Record<string, unknown> {
+  const resources = { controller, webhook: resourceQuantities(path, webhookResources) };
+  const deployment = (component: 'controller' | 'webhook') =>
+    withoutUndefined({
+      replicas,
+      // the chart adds the other labels of the selector
+      ...(isReplicated && {
+        podDisruptionBudget: { enable: true },
+        topologySpreadConstraints: softSpreadConstraints({ 'app.kubernetes.io/component': component }, site),
+      }),
+      resources: orNone(resources[component]),
+      ...podChartValues(path, pods),
+      labels: orNone(pods?.labels),
+      annotations: orNone(pods?.annotations),
+      env: orNone(addedVariables(pods)),
+    });
+  return withoutUndefined({
+    controller: orNone({
+      ...deployment('controller'),
+      ...(volcano && { batchScheduler: { enable: true } }),
+    }),
+    webhook: orNone(deployment('webhook')),
+    image: orNone({
+      registry: imageRegistry,
+      pullSecrets: orNone(pullSecretValues(pods).imagePullSecrets),
+    }),
+    // each application has its own ServiceAccounts, with fewer permissions than the one of the chart
+    spark: {
+      jobNamespaces: watched === 'all' ? [''] : watched,
+      rbac: { create: false },
+      serviceAccount: { create: false },
+    },
+  });
 }

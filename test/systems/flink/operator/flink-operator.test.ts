@@ -81,7 +81,7 @@ test('an existing operator has its default namespace and checks the watched name
     'flink-operator',
     ['streams'],
   ]);
-  expect(() => operator._checkWatches('a/fraud', 'shop')).toThrow(
+  expect(() => operator._checkUsable('a/fraud', 'shop')).toThrow(
     'a/fraud: operator: got FlinkOperator in flink-operator, which watches streams, expected an operator that watches shop',
   );
   expect(() => FlinkOperator.existing({ version: '1.10.0' })).toThrow(

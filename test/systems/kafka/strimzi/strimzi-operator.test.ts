@@ -220,7 +220,7 @@ describe('with Helm', () => {
     });
     expect(operator.watchedNamespaces).toEqual(['orders', 'strimzi']);
     expect(operator.definitions).toEqual([]);
-    expect(() => operator._checkWatches('shop/events', 'strimzi')).not.toThrow();
+    expect(() => operator._checkUsable('shop/events', 'strimzi')).not.toThrow();
   });
 
   test('no lock file is needed', () => {
@@ -265,12 +265,12 @@ describe('an existing operator', () => {
     ['existing', () => StrimziOperator.existing({ version: '1.2.0', watches: ['shop', 'orders'] })],
   ])('or an installed one checks the namespace and the Kubernetes version: %s', (_, make) => {
     const operator = make();
-    expect(() => operator._checkWatches('a/events', 'orders')).not.toThrow();
-    expect(() => operator._checkWatches('a/events', 'billing')).toThrow(
+    expect(() => operator._checkUsable('a/events', 'orders')).not.toThrow();
+    expect(() => operator._checkUsable('a/events', 'billing')).toThrow(
       "a/events: operator: got StrimziOperator in strimzi, which watches orders, shop, expected an operator that watches billing, because it ignores objects in other namespaces\n  fix: watches: ['billing', 'orders', 'shop']",
     );
-    expect(() => operator._checkKubernetes('a/events', 30)).not.toThrow();
-    expect(() => operator._checkKubernetes('a/events', 29)).toThrow(
+    expect(() => operator._checkUsable('a/events', 'orders', 30)).not.toThrow();
+    expect(() => operator._checkUsable('a/events', 'orders', 29)).toThrow(
       'a/events: kubernetesVersion: got 1.29, expected 1.30 or later, which StrimziOperator 1.2.0 requires',
     );
   });
@@ -291,7 +291,7 @@ describe('an existing operator', () => {
 
   test('with watchesAll watches every namespace', () => {
     expect(() =>
-      StrimziOperator.existing({ version: '1.2.0', watchesAll: true })._checkWatches('a/events', 'billing'),
+      StrimziOperator.existing({ version: '1.2.0', watchesAll: true })._checkUsable('a/events', 'billing'),
     ).not.toThrow();
   });
 });

@@ -63,7 +63,7 @@ describe('a vendored release', () => {
       name: 'WATCH_NAMESPACE',
       value: 'billing,databases,shop',
     });
-    expect(() => operator._checkWatches('db', 'other')).toThrow(
+    expect(() => operator._checkUsable('db', 'other')).toThrow(
       "fix: watches: ['billing', 'databases', 'other', 'shop']",
     );
   });
@@ -213,7 +213,7 @@ test('a cluster with backups is refused unless the operator is installed with it
 test('an existing operator is in cnpg-system, and needs Kubernetes 1.29', () => {
   const operator = CloudNativePg.existing({ version: '1.30.2', watches: ['shop'] });
   expect([operator.namespaceName, operator.watchedNamespaces]).toEqual(['cnpg-system', ['shop']]);
-  expect(() => operator._checkKubernetes('db', 28)).toThrow('expected 1.29 or later');
+  expect(() => operator._checkUsable('db', 'shop', 28)).toThrow('expected 1.29 or later');
 });
 
 test('its release can be vendored from the address of its manifest', async () => {

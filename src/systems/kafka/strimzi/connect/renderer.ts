@@ -1,7 +1,6 @@
 import { kafkaConnect, kafkaConnector, renewalScripts } from './resources';
 import { refuse } from '../../../../core/guarantees/message';
 import { Duty, WorkloadPlan } from '../../../../core/plan';
-import { checkOperatorUsable } from '../../../../operators/custom-resources/custom-renderer';
 import { CustomWorkload } from '../../../../operators/custom-resources/custom-workload';
 import { registerManagingOperator } from '../../../../operators/install/operator-conflicts';
 import { checkWorkloadName } from '../../../../render/builtin/names';
@@ -33,7 +32,7 @@ export function strimziConnectRenderer(
   user?: KafkaUser,
 ): Renderer {
   const { path, namespaceName, site, plugins, pods } = request;
-  checkOperatorUsable(operator, path, namespaceName, site);
+  operator._checkUsable(path, namespaceName, site.kubernetesMinor);
   checkPodOptions(path, site, pods);
   if (plugins.length > 0) {
     refuse({

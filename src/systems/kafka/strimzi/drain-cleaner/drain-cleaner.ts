@@ -5,41 +5,21 @@ import type * as k8s from '../../../../core/manifests/k8s';
 import { orNone, withoutUndefined } from '../../../../core/plan/absent';
 import { withoutAddedContainers } from '../../../../core/props/pod';
 import { refuseUnsupportedByChart, podChartValues, pullSecretValues } from '../../../../operators/install/helm';
-import { InstallRequest, Installation } from '../../../../operators/install/installation';
-import { InstalledOperatorProps } from '../../../../operators/install/operator-props';
+import { ChartRequest, Installation, InstallProps } from '../../../../operators/install/installation';
 import { softSpreadConstraints } from '../../../../operators/vendor/controller';
 import { containerSecurity } from '../../../../render/builtin/pods/pod-security';
-import { IInstalledOperator } from '../../../../render/operator/installed-operator';
 
 /** Installs the Drain Cleaner in the same way as its operator: with the same namespace, registry and number of pods. */
-export function installDrainCleaner(
-  operator: Construct,
-  version: string,
-  operatorProps: InstalledOperatorProps,
-  certManager: IInstalledOperator | undefined,
-): Installation {
-  const { install, namespaceName, platform, replicas, imageRegistry, pods } = operatorProps;
+export function installDrainCleaner(operator: Construct, version: string, operatorProps: InstallProps): Installation {
+  const { install, namespaceName, platform, replicas, imageRegistry, pods, certManager } = operatorProps;
   const { environment: _, secretVariables: __, mounts: ___, ...rest } = withoutAddedContainers(pods);
   // its sidecars may mount the volumes
   const placement = { ...rest, sidecars: pods?.sidecars, addedVolumes: pods?.sidecars && pods.addedVolumes };
-  const props = { version, install, namespaceName, platform, replicas, imageRegistry, pods: placement };
-  return new Installation(
-    new Construct(operator, `${operator.node.id}-drain-cleaner`),
-    DRAIN_CLEANER,
-    props,
-    (request) => ({
-      watched: 'all',
-      environment: {},
-      controllers: {
-        [DRAIN_CLEANER.controllers[0].name]: {
-          replicas: request.replicas,
-          securityContext: restrictedSecurityContext(),
-        },
-      },
-      chartValues: (inherited) => drainCleanerValues(request, { ...props, ...inherited }),
-    }),
-    certManager,
-  );
+  const props = { version, install, namespaceName, platform, replicas, imageRegistry, certManager, pods: placement };
+  return new Installation(new Construct(operator, `${operator.node.id}-drain-cleaner`), DRAIN_CLEANER, props, () => ({
+    controllers: { [DRAIN_CLEANER.controllers[0].name]: { replicas, securityContext: restrictedSecurityContext() } },
+    chartValues: drainCleanerValues,
+  }));
 }
 
 /**
@@ -52,16 +32,13 @@ function restrictedSecurityContext(): k8s.SecurityContext {
 }
 
 /** Returns the values for its chart: helm-charts/helm3/strimzi-drain-cleaner/values.yaml at the tag 1.6.0. */
-function drainCleanerValues(
-  request: InstallRequest,
-  { imageRegistry, pods }: InstalledOperatorProps,
-): Record<string, any> {
-  refuseUnsupportedByChart(request.path, pods, 'environment');
-  const isReplicated = request.replicas !== undefined && request.replicas > 1;
-  const { priorityClassName, ...placement } = podChartValues(request.path, pods);
+function drainCleanerValues(request: ChartRequest): Record<string, any> {
+  const { path, namespaceName, site, replicas, isReplicated, pods, imageRegistry } = request;
+  refuseUnsupportedByChart(path, pods, 'environment');
+  const { priorityClassName, ...placement } = podChartValues(path, pods);
   if (priorityClassName !== undefined) {
     refuse({
-      path: request.path,
+      path,
       what: 'pods.priorityClass',
       got: `'${priorityClassName}'`,
       expected: 'none, because the chart of the Drain Cleaner does not support it',
@@ -69,14 +46,14 @@ function drainCleanerValues(
     });
   }
   return withoutUndefined({
-    namespace: { create: false, name: request.namespaceName },
+    namespace: { create: false, name: namespaceName },
     // otherwise both the chart and cert-manager write a certificate authority, and the chart's is not valid
     secret: { ca_bundle: '' },
-    replicaCount: request.replicas,
+    replicaCount: replicas,
     securityContext: restrictedSecurityContext(),
     ...(isReplicated && {
-      podDisruptionBudget: { create: true, minAvailable: request.replicas! - 1 },
-      topologySpreadConstraints: softSpreadConstraints({ app: 'strimzi-drain-cleaner' }, request.site),
+      podDisruptionBudget: { create: true, minAvailable: replicas! - 1 },
+      topologySpreadConstraints: softSpreadConstraints({ app: 'strimzi-drain-cleaner' }, site),
     }),
     image: orNone({
       registry: imageRegistry,

@@ -43,7 +43,7 @@ export function installBackupPlugin(
   const { install, namespaceName, platform, imageRegistry, networkPolicies, certManager, backupPluginChartVersion } =
     operatorProps;
   const { environment: _, secretVariables: __, mounts: ___, ...pods } = withoutAddedContainers(operatorProps.pods);
-  const props = { version, install, namespaceName, platform, imageRegistry, networkPolicies, pods };
+  const props = { version, install, namespaceName, platform, imageRegistry, networkPolicies, certManager, pods };
   const { replicas = 1 } = operatorProps;
   const hasSeveralPods = replicas > 1;
   return new Installation(
@@ -51,8 +51,6 @@ export function installBackupPlugin(
     BACKUP_PLUGIN,
     props,
     (request) => ({
-      watched: 'all',
-      environment: {},
       controllers: {
         [BACKUP_PLUGIN.controllers[0].name]: {
           tolerations: TOLERATIONS,
@@ -67,13 +65,13 @@ export function installBackupPlugin(
         `v${withoutVPrefix(version)}`,
       ),
       // charts/plugin-barman-cloud/values.yaml 0.7.0
-      chartValues: (inherited) => {
-        refuseUnsupportedByChart(request.path, inherited.pods, 'environment');
+      chartValues: (chart) => {
+        refuseUnsupportedByChart(request.path, chart.pods, 'environment');
         const image = withoutUndefined({
-          registry: inherited.imageRegistry,
+          registry: chart.imageRegistry,
           tag: `v${withoutVPrefix(version)}`,
         });
-        const values = sharedPodValues(request.path, inherited.pods);
+        const values = sharedPodValues(request.path, chart.pods);
         return {
           image,
           sidecarImage: { ...image },
@@ -87,6 +85,5 @@ export function installBackupPlugin(
         };
       },
     }),
-    certManager,
   );
 }

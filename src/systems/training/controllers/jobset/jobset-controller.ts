@@ -2,15 +2,21 @@ import { Construct } from 'constructs';
 import { JobSetControllerProps } from './props';
 import { JOBSET } from './release';
 import { jobSet } from './render';
-import { jobSetValues } from './values';
-import { SitePlan } from '../../../../core/plan';
-import { checkOperatorUsable, trainingOperatorRenderer } from '../../../../operators/custom-resources/custom-renderer';
-import { resolveExistingOperator, ExistingOperator } from '../../../../operators/install/existing-operator';
+import { orNone, withoutUndefined } from '../../../../core/plan/absent';
+import { trainingOperatorRenderer } from '../../../../operators/custom-resources/custom-renderer';
+import { ExistingController, resolveExistingOperator } from '../../../../operators/install/existing-operator';
+import {
+  softAntiAffinity,
+  imageRepositoryValues,
+  refuseUnsupportedByChart,
+  podChartValues,
+  pullSecretValues,
+} from '../../../../operators/install/helm';
+import { ChartRequest } from '../../../../operators/install/installation';
 import { InstalledOperator } from '../../../../operators/install/installed-by-construct';
 import { ExistingOperatorOptions } from '../../../../operators/install/operator-props';
-import { resourceQuantities } from '../../../../operators/install/resources';
-import { IInstalledOperator } from '../../../../render/operator/installed-operator';
-import { ITrainingController } from '../../../../render/operator/training-controller';
+import { addedVariables } from '../../../../render/builtin/pods/environment';
+import { ITrainingController } from '../../../../render/operator/installed-operator';
 import { Renderer } from '../../../../render/renderer';
 
 /**
@@ -26,15 +32,8 @@ export class JobSetController extends InstalledOperator implements ITrainingCont
    * @throws if the version is not supported
    */
   public static existing(options: ExistingOperatorOptions): ITrainingController {
-    return new ExistingJobSet(
-      resolveExistingOperator(
-        'JobSetController.existing',
-        JOBSET,
-        options.version,
-        options.namespaceName ?? 'jobset-system',
-        'all',
-      ),
-    );
+    const instance = resolveExistingOperator(JOBSET, { namespaceName: 'jobset-system', watchesAll: true }, options);
+    return new ExistingController(instance, (operator) => trainingOperatorRenderer(operator, jobSet));
   }
 
   /**
@@ -43,27 +42,39 @@ export class JobSetController extends InstalledOperator implements ITrainingCont
    */
   constructor(scope: Construct, id: string, props: JobSetControllerProps) {
     super(scope, id);
-    const resources = resourceQuantities(this.node.path, props.resources);
-    this._install(JOBSET, props, (request) => ({
-      watched: 'all',
-      environment: {},
-      controllers: { 'jobset-controller-manager': { replicas: request.replicas, resources } },
-      chartValues: (inherited) => jobSetValues(request, { ...props, ...inherited }, id, resources),
-    }));
+    this._install(JOBSET, props, () => ({ chartValues: jobSetValues }));
   }
   /** @internal */
-  public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
-    return createRenderer(this, path, namespaceName, site);
+  public _renderer(): Renderer {
+    return trainingOperatorRenderer(this, jobSet);
   }
 }
 
-class ExistingJobSet extends ExistingOperator implements ITrainingController {
-  public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
-    return createRenderer(this, path, namespaceName, site);
-  }
-}
-
-function createRenderer(operator: IInstalledOperator, path: string, namespaceName: string, site: SitePlan): Renderer {
-  checkOperatorUsable(operator, path, namespaceName, site);
-  return trainingOperatorRenderer(operator, jobSet);
+/** Returns the values for the chart: charts/jobset/values.yaml at the tag v0.12.0. */
+function jobSetValues({
+  path,
+  site,
+  release,
+  replicas,
+  isReplicated,
+  resources,
+  pods,
+  imageRegistry,
+}: ChartRequest): Record<string, any> {
+  refuseUnsupportedByChart(path, pods, 'labels', 'priorityClass');
+  const podLabels = { 'app.kubernetes.io/instance': release, 'app.kubernetes.io/component': 'controller' };
+  return withoutUndefined({
+    controller: orNone({
+      replicas,
+      ...(isReplicated && { podDisruptionBudget: { enabled: true } }),
+      resources,
+      ...podChartValues(path, pods, isReplicated ? softAntiAffinity(podLabels, site) : undefined),
+      podAnnotations: orNone(pods?.annotations),
+      env: orNone(addedVariables(pods)),
+    }),
+    image: orNone({
+      ...imageRepositoryValues(imageRegistry, 'jobset/jobset'),
+      pullSecrets: orNone(pullSecretValues(pods).imagePullSecrets),
+    }),
+  });
 }

@@ -2,15 +2,21 @@ import { Construct } from 'constructs';
 import { KubeflowTrainerProps } from './props';
 import { TRAINER } from './release';
 import { trainJob } from './render';
-import { trainerValues } from './values';
-import { SitePlan } from '../../../../core/plan';
-import { checkOperatorUsable, trainingOperatorRenderer } from '../../../../operators/custom-resources/custom-renderer';
-import { resolveExistingOperator, ExistingOperator } from '../../../../operators/install/existing-operator';
+import { refuse } from '../../../../core/guarantees/message';
+import { orNone, withoutUndefined } from '../../../../core/plan/absent';
+import { trainingOperatorRenderer } from '../../../../operators/custom-resources/custom-renderer';
+import { ExistingController, resolveExistingOperator } from '../../../../operators/install/existing-operator';
+import {
+  softAntiAffinity,
+  refuseUnsupportedByChart,
+  podChartValues,
+  pullSecretValues,
+} from '../../../../operators/install/helm';
+import { ChartRequest } from '../../../../operators/install/installation';
 import { InstalledOperator } from '../../../../operators/install/installed-by-construct';
 import { ExistingOperatorOptions } from '../../../../operators/install/operator-props';
-import { resourceQuantities } from '../../../../operators/install/resources';
-import { IInstalledOperator } from '../../../../render/operator/installed-operator';
-import { ITrainingController } from '../../../../render/operator/training-controller';
+import { addedVariables } from '../../../../render/builtin/pods/environment';
+import { ITrainingController } from '../../../../render/operator/installed-operator';
 import { Renderer } from '../../../../render/renderer';
 
 /**
@@ -25,15 +31,8 @@ export class KubeflowTrainer extends InstalledOperator implements ITrainingContr
    * @throws if the version is not supported
    */
   public static existing(options: ExistingOperatorOptions): ITrainingController {
-    return new ExistingTrainer(
-      resolveExistingOperator(
-        'KubeflowTrainer.existing',
-        TRAINER,
-        options.version,
-        options.namespaceName ?? 'kubeflow-system',
-        'all',
-      ),
-    );
+    const instance = resolveExistingOperator(TRAINER, { namespaceName: 'kubeflow-system', watchesAll: true }, options);
+    return new ExistingController(instance, (operator) => trainingOperatorRenderer(operator, trainJob));
   }
 
   /**
@@ -41,29 +40,43 @@ export class KubeflowTrainer extends InstalledOperator implements ITrainingContr
    */
   constructor(scope: Construct, id: string, props: KubeflowTrainerProps) {
     super(scope, id);
-    const resources = resourceQuantities(this.node.path, props.resources);
-    this._install(TRAINER, props, (request) => {
-      return {
-        watched: 'all',
-        environment: {},
-        controllers: {},
-        chartValues: (inherited) => trainerValues(request, { ...props, ...inherited }, id, resources),
-      };
-    });
+    this._install(TRAINER, props, () => ({ chartValues: (request) => trainerValues(request, props) }));
   }
   /** @internal */
-  public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
-    return createRenderer(this, path, namespaceName, site);
+  public _renderer(): Renderer {
+    return trainingOperatorRenderer(this, trainJob);
   }
 }
 
-class ExistingTrainer extends ExistingOperator implements ITrainingController {
-  public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
-    return createRenderer(this, path, namespaceName, site);
+/** Returns the values for the chart: charts/kubeflow-trainer/values.yaml at the tag v2.3.0. */
+function trainerValues(
+  { path, site, release, replicas, isReplicated, resources, pods, imageRegistry }: ChartRequest,
+  { jobSet }: KubeflowTrainerProps,
+): Record<string, any> {
+  if (imageRegistry !== undefined && jobSet === undefined) {
+    refuse({
+      path,
+      what: 'imageRegistry',
+      got: `'${imageRegistry}'`,
+      expected: 'no value without jobSet, because it does not apply to the JobSet controller in the chart',
+      change: 'write jobSet: new JobSetController(...)',
+    });
   }
-}
-
-function createRenderer(operator: IInstalledOperator, path: string, namespaceName: string, site: SitePlan): Renderer {
-  checkOperatorUsable(operator, path, namespaceName, site);
-  return trainingOperatorRenderer(operator, trainJob);
+  refuseUnsupportedByChart(path, pods, 'priorityClass');
+  const podLabels = { 'app.kubernetes.io/instance': release, 'app.kubernetes.io/component': 'manager' };
+  return withoutUndefined({
+    ...(jobSet && { jobset: { install: false } }),
+    image: orNone({
+      registry: imageRegistry,
+      pullSecrets: orNone(pullSecretValues(pods).imagePullSecrets),
+    }),
+    manager: orNone({
+      replicas,
+      resources,
+      ...podChartValues(path, pods, isReplicated ? softAntiAffinity(podLabels, site) : undefined),
+      labels: orNone(pods?.labels),
+      podAnnotations: orNone(pods?.annotations),
+      env: orNone(addedVariables(pods)),
+    }),
+  });
 }

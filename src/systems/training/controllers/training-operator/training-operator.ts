@@ -2,16 +2,12 @@ import { Construct } from 'constructs';
 import { TRAINING_OPERATOR } from './release';
 import { pyTorchJob } from './render/pytorch-job';
 import { tfJob } from './render/tf-job';
-import { SitePlan, WorkloadPlan } from '../../../../core/plan';
-import { checkOperatorUsable, trainingOperatorRenderer } from '../../../../operators/custom-resources/custom-renderer';
-import { resolveExistingOperator, ExistingOperator } from '../../../../operators/install/existing-operator';
+import { WorkloadPlan } from '../../../../core/plan';
+import { trainingOperatorRenderer } from '../../../../operators/custom-resources/custom-renderer';
+import { ExistingController, resolveExistingOperator } from '../../../../operators/install/existing-operator';
 import { InstalledOperator } from '../../../../operators/install/installed-by-construct';
-import { OperatorInstance } from '../../../../operators/install/operator-instance';
 import { ExistingOperatorOptions, InstalledOperatorProps } from '../../../../operators/install/operator-props';
-import { resourceQuantities } from '../../../../operators/install/resources';
-import { resolveWatchedNamespaces } from '../../../../operators/install/watches';
-import { IInstalledOperator } from '../../../../render/operator/installed-operator';
-import { ITrainingController } from '../../../../render/operator/training-controller';
+import { IInstalledOperator, ITrainingController } from '../../../../render/operator/installed-operator';
 import { Renderer } from '../../../../render/renderer';
 import { PYTORCH_JOB } from '../abilities';
 
@@ -55,21 +51,13 @@ export class TrainingOperator extends InstalledOperator implements ITrainingCont
    * @throws if the version is not supported
    */
   public static existing(options: ExistingTrainingOperatorOptions): ITrainingController {
-    const path = 'TrainingOperator.existing';
-    const { version, namespaceName = 'kubeflow', watches } = options;
-    const watched = resolveWatchedNamespaces(
-      path,
-      watches === undefined ? undefined : [watches],
-      watches === undefined,
-      namespaceName,
-    );
-    return new ExistingTrainingOperator(
-      resolveExistingOperator(path, TRAINING_OPERATOR, version, namespaceName, watched),
-      options.volcano ?? false,
-    );
+    const usual = { namespaceName: 'kubeflow', watchesAll: true };
+    const watches = options.watches === undefined ? undefined : [options.watches];
+    const instance = resolveExistingOperator(TRAINING_OPERATOR, usual, { ...options, watches });
+    return new ExistingController(instance, (operator) => createRenderer(operator, options.volcano));
   }
 
-  private readonly resolvedGangScheduling: boolean;
+  private readonly usesVolcano?: boolean;
 
   /**
    * @throws without Argo CD or Flux, for props that the project's folder does not support, if the Kubernetes version is
@@ -77,46 +65,18 @@ export class TrainingOperator extends InstalledOperator implements ITrainingCont
    */
   constructor(scope: Construct, id: string, props: TrainingOperatorProps) {
     super(scope, id);
-    this.resolvedGangScheduling = props.volcano ?? false;
-    const resources = resourceQuantities(this.node.path, props.resources);
-    this._install(TRAINING_OPERATOR, props, (request) => ({
-      watched: 'all',
-      environment: {},
-      controllers: { 'training-operator': { replicas: request.replicas, resources } },
-      flags: [
-        ...(request.replicas !== undefined && request.replicas > 1 ? ['--leader-elect'] : []),
-        ...(props.volcano ? ['--gang-scheduler-name=volcano'] : []),
-      ],
-      chartValues: () => ({}),
+    this.usesVolcano = props.volcano;
+    this._install(TRAINING_OPERATOR, props, ({ isReplicated }) => ({
+      flags: [...(isReplicated ? ['--leader-elect'] : []), ...(props.volcano ? ['--gang-scheduler-name=volcano'] : [])],
     }));
   }
   /** @internal */
-  public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
-    return createRenderer(this, path, namespaceName, site, this.resolvedGangScheduling);
+  public _renderer(): Renderer {
+    return createRenderer(this, this.usesVolcano);
   }
 }
 
-class ExistingTrainingOperator extends ExistingOperator implements ITrainingController {
-  constructor(
-    instance: OperatorInstance,
-    private readonly resolvedGangScheduling: boolean,
-  ) {
-    super(instance);
-  }
-
-  public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
-    return createRenderer(this, path, namespaceName, site, this.resolvedGangScheduling);
-  }
-}
-
-function createRenderer(
-  operator: IInstalledOperator,
-  path: string,
-  namespaceName: string,
-  site: SitePlan,
-  gangScheduling: boolean,
-): Renderer {
-  checkOperatorUsable(operator, path, namespaceName, site);
+function createRenderer(operator: IInstalledOperator, gangScheduling = false): Renderer {
   const renderFunctionFor = ({ system }: WorkloadPlan) =>
     PYTORCH_JOB.frameworks.includes(system) ? pyTorchJob : tfJob;
   const render = (jobPath: string, plan: WorkloadPlan, name: string) =>

@@ -1,14 +1,12 @@
-import { VolcanoProps } from './props';
-import { refuse } from '../../../../core/guarantees/message';
 import { orNone, withoutUndefined } from '../../../../core/plan/absent';
 import {
-  softAntiAffinity,
-  refuseUnsupportedByChart,
   podChartValues,
-  pullSecretValues,
+  refuseUnsupportedByChart,
+  resolveSolePullSecret,
+  softAntiAffinity,
 } from '../../../../operators/install/helm';
-import { InstallRequest } from '../../../../operators/install/installation';
-import { namespaceSelectorTerms } from '../../../../operators/install/namespace-choice';
+import { ChartRequest } from '../../../../operators/install/installation';
+import { namespaceSelectorTerms } from '../../../../operators/install/watches';
 import { Quantities } from '../../../../operators/vendor/controller-settings';
 import { WatchedNamespaces } from '../../../../operators/vendor/watched';
 import { withNodeRequirements } from '../../../../render/builtin/pods/node-affinity';
@@ -18,41 +16,25 @@ const COMPONENTS = { admission: 'volcano-admission', controller: 'volcano-contro
 
 /** Returns the values for the chart: installer/helm/chart/volcano/values.yaml at the tag v1.15.1. */
 export function volcanoValues(
-  request: InstallRequest,
-  { pods, imageRegistry }: VolcanoProps,
+  { path, site, replicas, isReplicated, pods, imageRegistry }: ChartRequest,
   excludedNamespaces: string[],
   watched: WatchedNamespaces,
   resources: Record<string, Quantities | undefined>,
 ): Record<string, any> {
-  const { path, replicas, site } = request;
   refuseUnsupportedByChart(path, pods, 'annotations', 'environment', 'priorityClass');
   const { affinity, nodeSelector, tolerations } = podChartValues(path, pods);
-  const secrets = pullSecretValues(pods).imagePullSecrets ?? [];
-  if (secrets.length > 1) {
-    refuse({
-      path,
-      what: 'pods.imagePullSecrets',
-      got: `${secrets.length}`,
-      expected: 'only one, because the chart supports no more',
-      change: 'put the credentials of all registries into one Secret',
-    });
-  }
   const forAllComponents = (values: (part: string, label: string) => Record<string, any>) =>
     Object.assign({}, ...Object.entries(COMPONENTS).map(([part, label]) => values(part, label)));
   return withoutUndefined({
-    basic: orNone({
-      ...(secrets.length > 0 && { image_pull_secret: secrets[0].name }),
-      image_registry: imageRegistry,
-    }),
+    basic: orNone({ image_pull_secret: resolveSolePullSecret(path, pods), image_registry: imageRegistry }),
     custom: withoutUndefined({
       ...(replicas !== undefined && forAllComponents((part) => ({ [`${part}_replicas`]: replicas }))),
-      ...(replicas !== undefined &&
-        replicas > 1 && {
-          leader_elect_enable: true,
-          ...forAllComponents((part, app) => ({
-            [`${part}_affinity`]: withNodeRequirements(softAntiAffinity({ app }, site), pods?.nodeAffinity),
-          })),
-        }),
+      ...(isReplicated && {
+        leader_elect_enable: true,
+        ...forAllComponents((part, app) => ({
+          [`${part}_affinity`]: withNodeRequirements(softAntiAffinity({ app }, site), pods?.nodeAffinity),
+        })),
+      }),
       ...forAllComponents((part) => (resources[part] ? { [`${part}_resources`]: resources[part] } : {})),
       ...forAllComponents((part) => withoutUndefined({ [`${part}_podLabels`]: orNone(pods?.labels) })),
       default_affinity: affinity,

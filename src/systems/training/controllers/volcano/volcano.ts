@@ -4,15 +4,13 @@ import { VOLCANO } from './release';
 import { volcanoJob } from './render';
 import { volcanoValues } from './values';
 import { SitePlan, QueuePlan } from '../../../../core/plan';
-import { checkOperatorUsable, trainingOperatorRenderer } from '../../../../operators/custom-resources/custom-renderer';
-import { resolveExistingOperator, ExistingOperator } from '../../../../operators/install/existing-operator';
+import { trainingOperatorRenderer } from '../../../../operators/custom-resources/custom-renderer';
+import { ExistingController, resolveExistingOperator } from '../../../../operators/install/existing-operator';
+import { resourceQuantities } from '../../../../operators/install/installation';
 import { InstalledOperator } from '../../../../operators/install/installed-by-construct';
-import { excludedNamespaces, requireWatchedNamespaces } from '../../../../operators/install/namespace-choice';
-import { resourceQuantities } from '../../../../operators/install/resources';
-import { resolveWatchedNamespaces } from '../../../../operators/install/watches';
+import { excludedNamespaces, requireWatchedNamespaces } from '../../../../operators/install/watches';
 import { checkQueueName, SPARK_QUEUE_KIND, VOLCANO_SCHEDULER } from '../../../../operators/queues';
-import { IInstalledOperator } from '../../../../render/operator/installed-operator';
-import { ITrainingController } from '../../../../render/operator/training-controller';
+import { IInstalledOperator, ITrainingController } from '../../../../render/operator/installed-operator';
 import { IWorkQueue } from '../../../../render/operator/work-queue';
 import { Renderer } from '../../../../render/renderer';
 import { PYTORCH_JOB, TF_JOB, VOLCANO_JOB } from '../abilities';
@@ -27,7 +25,7 @@ class VolcanoQueue implements IWorkQueue {
   }
 
   public _queue(path: string, namespaceName: string, site: SitePlan): QueuePlan {
-    checkOperatorUsable(this.volcano, path, namespaceName, site);
+    this.volcano._checkUsable(path, namespaceName, site.kubernetesMinor);
     return {
       name: this.name,
       controller: this.volcano.operatorName,
@@ -66,11 +64,8 @@ export class Volcano extends InstalledOperator implements IVolcano {
    * @throws if the version is not supported
    */
   public static existing(options: ExistingVolcanoOptions): IVolcano {
-    const path = 'Volcano.existing';
-    const { version, namespaceName = 'volcano-system', watches, watchesAll = watches === undefined } = options;
-    const watched = resolveWatchedNamespaces(path, watches, watchesAll, namespaceName);
-    const instance = resolveExistingOperator(path, VOLCANO, version, namespaceName, watched);
-    return new ExistingVolcano({ ...instance, excluded: excludedNamespaces(namespaceName) });
+    const instance = resolveExistingOperator(VOLCANO, { namespaceName: 'volcano-system', watchesAll: true }, options);
+    return new ExistingVolcano({ ...instance, excluded: excludedNamespaces(instance.namespaceName) }, volcanoRenderer);
   }
 
   /**
@@ -79,22 +74,15 @@ export class Volcano extends InstalledOperator implements IVolcano {
    */
   constructor(scope: Construct, id: string, props: VolcanoProps) {
     super(scope, id);
-    const { path } = this.node;
-    const resources = {
-      admission: resourceQuantities(path, props.admissionResources),
-      controller: resourceQuantities(path, props.resources),
-      scheduler: resourceQuantities(path, props.schedulerResources),
-    };
     this._install(VOLCANO, props, (request) => {
-      const watched = requireWatchedNamespaces(request.path, props, request.namespaceName);
-      const excluded = excludedNamespaces(request.namespaceName, request.gitOpsNamespace);
-      return {
-        watched,
-        excluded,
-        environment: {},
-        controllers: {},
-        chartValues: (inherited) => volcanoValues(request, { ...props, ...inherited }, excluded, watched, resources),
+      const resources = {
+        admission: resourceQuantities(request.path, props.admissionResources),
+        controller: request.resources,
+        scheduler: resourceQuantities(request.path, props.schedulerResources),
       };
+      const watched = requireWatchedNamespaces(request, props);
+      const excluded = excludedNamespaces(request.namespaceName, request.gitOpsNamespace);
+      return { watched, excluded, chartValues: (chart) => volcanoValues(chart, excluded, watched, resources) };
     });
   }
   public queue(name: string): IWorkQueue {
@@ -102,22 +90,17 @@ export class Volcano extends InstalledOperator implements IVolcano {
   }
 
   /** @internal */
-  public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
-    return createRenderer(this, path, namespaceName, site);
+  public _renderer(): Renderer {
+    return volcanoRenderer(this);
   }
 }
 
-class ExistingVolcano extends ExistingOperator implements IVolcano {
+class ExistingVolcano extends ExistingController implements IVolcano {
   public queue(name: string): IWorkQueue {
     return new VolcanoQueue(this, name);
   }
-
-  public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
-    return createRenderer(this, path, namespaceName, site);
-  }
 }
 
-function createRenderer(operator: IInstalledOperator, path: string, namespaceName: string, site: SitePlan): Renderer {
-  checkOperatorUsable(operator, path, namespaceName, site);
+function volcanoRenderer(operator: IInstalledOperator): Renderer {
   return trainingOperatorRenderer(operator, volcanoJob, true);
 }
