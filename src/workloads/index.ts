@@ -1,5 +1,6 @@
 export * from './batch';
 export * from './cluster';
+export * from './data-workload';
 export * from './files/training-files';
 export * from './grantees/pod-security';
 export * from './keys/random-value';

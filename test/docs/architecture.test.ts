@@ -91,14 +91,9 @@ test('no file imports itself through other files', () => {
 });
 
 test('no file imports its own types through other files', () => {
-  // The props of a job name the job's class, because `after` takes another job.
-  const isAfter = (file: string, other: string) =>
-    /(batch-job|training)-props\.ts$/.test(file) && /(batch|training)-job\.ts$/.test(other);
-  const imports = [...importsOfFiles({ withTypes: true })].map(
-    ([file, others]) => [file, others.filter((other) => !isAfter(file, other))] as const,
-  );
-  expect(imports.length).toBeGreaterThan(1000);
-  expect(inCycles(new Map(imports))).toEqual([]);
+  const imports = importsOfFiles({ withTypes: true });
+  expect(imports.size).toBeGreaterThan(1000);
+  expect(inCycles(imports)).toEqual([]);
 });
 
 test('other commands use the model of systems, and not the command survives', () => {

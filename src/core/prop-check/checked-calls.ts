@@ -57,8 +57,9 @@ export class CheckedCalls {
   private wrapMethods(type: string, prototype: object): void {
     for (const [method, shape] of Object.entries(this.library.shapes.types[type].methods)) {
       let owner: any = prototype;
-      while (!Object.hasOwn(owner, method)) owner = Object.getPrototypeOf(owner);
-      if (this.wrappedMethods.has(owner[method])) continue;
+      while (owner && !Object.hasOwn(owner, method)) owner = Object.getPrototypeOf(owner);
+      // An abstract method has no owner.
+      if (!owner || this.wrappedMethods.has(owner[method])) continue;
       owner[method] = this.wrapFunction(owner[method], (object: any, args) => {
         const path = object.node?.path;
         const call = { callee: method, type, shape, args };

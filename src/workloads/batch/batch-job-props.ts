@@ -1,12 +1,13 @@
 import { Duration } from 'cdk8s';
+import { IConstruct } from 'constructs';
 import { IBatchApplication } from './batch-application';
-import type { BatchJob } from './batch-job';
 import { ISink, ISource } from '../../core/flow';
 import { Risk } from '../../core/guarantees/risk';
 import { Metrics } from '../../core/metrics/metrics';
 import { Delivery, PodOptions } from '../../core/plan';
 import { Platform } from '../../core/platform/platform';
 import { DecisionOptions } from '../../core/props/decision';
+import { AwaitedJob } from '../../render/after';
 import { IBatchOperator } from '../../render/operator/installed-operator';
 import { IWorkQueue } from '../../render/operator/work-queue';
 
@@ -27,6 +28,12 @@ export interface BatchGuarantees {
    * @default - no guarantee
    */
   readonly recoveryPoint?: Duration;
+}
+
+/** A `BatchJob` that another one can wait for. */
+export interface IBatchJob extends IConstruct {
+  /** @internal */
+  readonly _awaitedBatch: AwaitedJob;
 }
 
 /**
@@ -67,7 +74,7 @@ export interface BatchJobProps {
    * `suspended` or `operator`.
    * @default - the job starts immediately
    */
-  readonly after?: BatchJob;
+  readonly after?: IBatchJob;
   /**
    * The image of the pod that waits for `after`. It needs bash, and a wget that verifies certificates.
    * @default - docker.io/library/bash:5.2.37

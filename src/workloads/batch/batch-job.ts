@@ -1,23 +1,23 @@
-import { ApiObject, App } from 'cdk8s';
-import { INetworkPolicyPeer, IPodSelector, NetworkPolicyPeerConfig, PodSelectorConfig } from 'cdk8s-plus-27';
+import { App } from 'cdk8s';
+import { PodSelectorConfig } from 'cdk8s-plus-27';
 import { Construct } from 'constructs';
 import { BatchRequest } from './batch-application';
-import { BatchJobProps } from './batch-job-props';
+import { BatchJobProps, IBatchJob } from './batch-job-props';
 import { batchDeclaration } from './conflicts';
 import { resolveBatchJobName, resolveBatchRequest } from './request';
 import { connectFlows, mergeConnections } from '../../core/flow/connect';
 import { refuse } from '../../core/guarantees/message';
-import { declareRisks } from '../../core/guarantees/named-violations';
-import { Delivery, WorkloadPlan } from '../../core/plan';
+import { Delivery } from '../../core/plan';
 import { withoutUndefined } from '../../core/plan/absent';
 import { resolveSite } from '../../core/platform/construct-site';
 import { withPlatformDefaults } from '../../core/platform/defaults';
-import { requireChartNamespace, resolveConstructName } from '../../core/props/construct';
+import { resolveConstructName } from '../../core/props/construct';
 import { declareDecision } from '../../core/props/decision-object';
-import { afterPlan, checkAfterIsAllowed } from '../../render/after';
+import { afterPlan, AwaitedJob, checkAfterIsAllowed } from '../../render/after';
 import { chooseRenderer } from '../../render/operator/choose-renderer';
 import { PlannedWorkload } from '../../render/planned-workload';
 import { Naming } from '../../render/unique-names';
+import { DataWorkload } from '../data-workload';
 import { registerJobGrantee } from '../grantees/grantees';
 import { jobPodSelector } from '../grantees/pod-selector';
 import { recordBuckets } from '../grantees/workload-rights';
@@ -42,27 +42,26 @@ import { recordBuckets } from '../grantees/workload-rights';
  *   deadline: Duration.hours(2),
  * });
  */
-export class BatchJob extends Construct implements IPodSelector, INetworkPolicyPeer {
+export class BatchJob extends DataWorkload implements IBatchJob {
   /**
    * The job's name, with its run if it has one: `report-r3`. It is the first part of all object names, except those
    * that all runs share.
    */
   public readonly jobName: string;
-  /** Its Kubernetes namespace. */
-  public readonly namespaceName: string;
+  /** @internal */
+  public readonly _awaitedBatch: AwaitedJob;
+
   private readonly system: string;
-  private readonly workload: PlannedWorkload;
 
   /**
    * @throws if the declaration is not valid; the error contains the construct's path, the problem and the fix
    */
   constructor(scope: Construct, id: string, props: BatchJobProps) {
-    super(scope, id);
-    declareRisks(this, props.acceptedRisks);
+    super(scope, id, props.acceptedRisks);
     const { path } = this.node;
     const workName = resolveConstructName(scope, id, 'jobName', props.jobName);
     const name = (this.jobName = resolveBatchJobName(path, workName, props));
-    const namespaceName = (this.namespaceName = requireChartNamespace(this));
+    const { namespaceName } = this;
     const application = props.application;
     this.system = application.system;
     const site = resolveSite(this, props.platform);
@@ -102,7 +101,7 @@ export class BatchJob extends Construct implements IPodSelector, INetworkPolicyP
     );
     const plan = application._planBatch(request);
     const declaration = batchDeclaration(request, plan);
-    this.workload = new PlannedWorkload(
+    const workload = new PlannedWorkload(
       this,
       declaration.plan(declaration.request),
       renderer,
@@ -110,7 +109,8 @@ export class BatchJob extends Construct implements IPodSelector, INetworkPolicyP
       props.pods,
       declaration,
     );
-    grantee.attachWorkload(this.workload);
+    this._awaitedBatch = { construct: this, plan: workload.declared };
+    grantee.attachWorkload(workload);
     recordBuckets(grantee, flows.stores);
     props.queue?._attach(this, plan);
     if (props.decision !== undefined) {
@@ -121,32 +121,9 @@ export class BatchJob extends Construct implements IPodSelector, INetworkPolicyP
     }
   }
 
-  /** The plan of the job as plain data. @internal */
-  public get _plan(): WorkloadPlan {
-    return this.workload.plan;
-  }
-
-  /**
-   * Returns an object of the job, for patches. A patched object is marked, and the rules check it with the patches.
-   * @throws if the object does not exist; the error lists the existing objects
-   */
-  public object(kind: string, name: string): ApiObject {
-    return this.workload.object(kind, name);
-  }
-
   /** The selector of all its pods: drivers and executors. */
   public toPodSelectorConfig(): PodSelectorConfig {
     return jobPodSelector(this.system, this.jobName, this.namespaceName);
-  }
-
-  /** The job as a peer in other network policies. */
-  public toNetworkPolicyPeerConfig(): NetworkPolicyPeerConfig {
-    return { podSelector: this.toPodSelectorConfig() };
-  }
-
-  /** The job as a pod selector. */
-  public toPodSelector(): IPodSelector | undefined {
-    return this;
   }
 }
 
@@ -176,5 +153,5 @@ function resolveBatchAfter(path: string, namespaceName: string, props: BatchJobP
     return {};
   }
   checkAfterIsAllowed(path, props.schedule !== undefined, props.suspended);
-  return { after: afterPlan(path, namespaceName, { construct: after, plan: after._plan }, props) };
+  return { after: afterPlan(path, namespaceName, after._awaitedBatch, props) };
 }

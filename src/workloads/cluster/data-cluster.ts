@@ -1,11 +1,5 @@
 import { ApiObject } from 'cdk8s';
-import {
-  INetworkPolicyPeer,
-  IPodSelector,
-  LabelSelector,
-  NetworkPolicyPeerConfig,
-  PodSelectorConfig,
-} from 'cdk8s-plus-27';
+import { LabelSelector, PodSelectorConfig } from 'cdk8s-plus-27';
 import { Construct, IConstruct } from 'constructs';
 import { checkBackupFolders } from './backup-folders';
 import { ClusterUsers, UsersContext } from './clients/cluster-users';
@@ -27,7 +21,6 @@ import { checkIssuerIsNotShared } from '../../core/certificates/shared-issuer';
 import { WorkloadCertificates } from '../../core/certificates/workload-certificates';
 import { Guarantees, resolveGuarantees } from '../../core/guarantees/guarantees';
 import { refuse } from '../../core/guarantees/message';
-import { declareRisks } from '../../core/guarantees/named-violations';
 import { Rule } from '../../core/guarantees/rule';
 import { addValidation } from '../../core/guarantees/validation';
 import { replaceImage } from '../../core/manifests/image-fields';
@@ -46,7 +39,7 @@ import {
 } from '../../core/plan';
 import { resolveSite } from '../../core/platform/construct-site';
 import { withPlatformDefaults } from '../../core/platform/defaults';
-import { resolveAcceptedRisks, requireChartNamespace, resolveConstructName } from '../../core/props/construct';
+import { resolveAcceptedRisks, resolveConstructName } from '../../core/props/construct';
 import { declareDecision } from '../../core/props/decision-object';
 import { checkImageRegistry } from '../../core/props/image';
 import { imageName, IMAGES } from '../../core/props/known-images';
@@ -59,17 +52,16 @@ import { selectorLabels, serviceHosts, workloadLabels } from '../../render/built
 import { passwordsTask } from '../../render/builtin/tasks/passwords';
 import { chooseRenderer } from '../../render/operator/choose-renderer';
 import { PlannedWorkload } from '../../render/planned-workload';
+import { DataWorkload } from '../data-workload';
 
 /**
  * The core construct for a data system, such as Kafka, on built-in Kubernetes objects or with an operator. You declare
  * the guarantees; the engine derives the settings, and synthesis checks the plan and the objects against the library's
  * rules.
  */
-export class DataCluster extends Construct implements IPodSelector, INetworkPolicyPeer {
+export class DataCluster extends DataWorkload {
   /** The cluster's name, which is the first part of all object names. */
   public readonly clusterName: string;
-  /** Its Kubernetes namespace. */
-  public readonly namespaceName: string;
   /** Labels and Secrets that an operator defines. Undefined if those of the engine apply. @internal */
   protected readonly _access?: Access;
   /** The registry of default images, from the props or the platform. @internal */
@@ -90,11 +82,9 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
    * @throws if the declaration is not valid; the error contains the construct's path, the problem and the fix
    */
   constructor(scope: Construct, id: string, props: DataClusterProps) {
-    super(scope, id);
-    declareRisks(this, props.acceptedRisks);
+    super(scope, id, props.acceptedRisks);
     const path = this.node.path;
     this.clusterName = resolveConstructName(scope, id, 'clusterName', props.clusterName);
-    this.namespaceName = requireChartNamespace(this);
     const certificates = props.certificates ?? Certificates.selfSigned();
     const site = resolveSite(this, props.platform);
     props.platform?.applyTo(this);
@@ -250,16 +240,6 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
     const { component } = this.basePlan.endpoints[0];
     const labels = this._access?.podLabels(component) ?? selectorLabels(this.basePlan, component);
     return { labelSelector: LabelSelector.of({ labels }), namespaces: { names: [this.namespaceName] } };
-  }
-
-  /** The cluster as a peer in other network policies. */
-  public toNetworkPolicyPeerConfig(): NetworkPolicyPeerConfig {
-    return { podSelector: this.toPodSelectorConfig() };
-  }
-
-  /** The cluster as a pod selector. */
-  public toPodSelector(): IPodSelector | undefined {
-    return this;
   }
 
   /** Adds a task. `produce` is called later, so that the task includes later declarations. @internal */

@@ -1,35 +1,36 @@
-import { ApiObject, App, Duration } from 'cdk8s';
-import { INetworkPolicyPeer, IPodSelector, NetworkPolicyPeerConfig, PodSelectorConfig } from 'cdk8s-plus-27';
+import { App, Duration } from 'cdk8s';
+import { PodSelectorConfig } from 'cdk8s-plus-27';
 import { Construct } from 'constructs';
+import { suspendedAlert } from './alerts';
 import { checkGroupIsNotShared } from './consumer-groups';
-import { withPodsOnOneNode } from './one-node';
 import { resolveStreamRelease } from './release';
 import { resolveStreamGuarantees, withDefaultDelivery } from './stream-guarantees';
 import { StreamProcessorProps, IStreamApplication } from './stream-processor-props';
 import { StreamRequest } from './stream-request';
-import { withSuspension } from './suspension';
 import { ISink, Sink } from '../../core/flow';
 import { connectFlows, mergeConnections } from '../../core/flow/connect';
 import { FlowClient, FlowOptions, FlowConnection } from '../../core/flow/flow-client';
 import { Declaration, PropEdits } from '../../core/guarantees/declaration';
 import { fix } from '../../core/guarantees/fix';
 import { refuse, warn } from '../../core/guarantees/message';
-import { declareRisks } from '../../core/guarantees/named-violations';
 import { Rule } from '../../core/guarantees/rule';
 import { storeExample } from '../../core/guarantees/store-example';
 import {
+  WorkloadPlan,
+  ClaimAccess,
+  ComponentPlan,
+  Failure,
   Automation,
   Delivery,
   GuaranteeFacts,
   SitePlan,
-  WorkloadPlan,
   FlowDirection,
   FlowEnd,
   FlowPlan,
 } from '../../core/plan';
 import { resolveSite } from '../../core/platform/construct-site';
 import { withPlatformDefaults } from '../../core/platform/defaults';
-import { resolveAcceptedRisks, requireChartNamespace, resolveConstructName } from '../../core/props/construct';
+import { resolveAcceptedRisks, resolveConstructName } from '../../core/props/construct';
 import { declareDecision } from '../../core/props/decision-object';
 import { nearestDurationCode } from '../../core/props/hint-code';
 import { checkImageRegistry } from '../../core/props/image';
@@ -38,6 +39,7 @@ import { checkWholeNumber, checkWholeSeconds } from '../../core/props/values';
 import { IStore, StoreRequest } from '../../core/store';
 import { chooseRenderer } from '../../render/operator/choose-renderer';
 import { PlannedWorkload } from '../../render/planned-workload';
+import { DataWorkload } from '../data-workload';
 import { registerJobGrantee } from '../grantees/grantees';
 import { jobPodSelector } from '../grantees/pod-selector';
 import { recordBuckets } from '../grantees/workload-rights';
@@ -47,23 +49,18 @@ import { recordBuckets } from '../grantees/workload-rights';
  * derives the settings from the declared guarantees, and the library's rules check the plan and the objects at
  * synthesis.
  */
-export class StreamProcessor extends Construct implements IPodSelector, INetworkPolicyPeer {
+export class StreamProcessor extends DataWorkload {
   /** The processor's name, which is the first part of all object names. */
   public readonly processorName: string;
-  /** Its Kubernetes namespace. */
-  public readonly namespaceName: string;
-  private readonly workload: PlannedWorkload;
   private readonly application: IStreamApplication;
 
   /**
    * @throws if the declaration is not valid; the error contains the construct's path, the problem and the fix
    */
   constructor(scope: Construct, id: string, props: StreamProcessorProps) {
-    super(scope, id);
-    declareRisks(this, props.acceptedRisks);
+    super(scope, id, props.acceptedRisks);
     const path = this.node.path;
     this.processorName = resolveConstructName(scope, id, 'processorName', props.processorName);
-    this.namespaceName = requireChartNamespace(this);
     this.application = props.application;
     const flowOptions = this.application._resolveFlowOptions?.(path, props) ?? {};
     const site = resolveSite(this, props.platform);
@@ -84,12 +81,12 @@ export class StreamProcessor extends Construct implements IPodSelector, INetwork
       change: 'give one of them another processorName, or its chart another namespace',
     };
     const declaration = streamDeclaration(this.application, request, props.writes);
-    this.workload = new PlannedWorkload(this, plan, renderer, naming, props.pods, declaration);
-    grantee.attachWorkload(this.workload);
+    const workload = new PlannedWorkload(this, plan, renderer, naming, props.pods, declaration);
+    grantee.attachWorkload(workload);
     recordBuckets(grantee, request.stores);
     if (request.state) recordBuckets(grantee, [{ store: request.state, written: true }]);
     if (props.decision !== undefined) {
-      const autoscales = this.workload.mechanism.operations.some(
+      const autoscales = workload.mechanism.operations.some(
         ({ name, automation }) => name === 'autoscaling' && automation === Automation.AUTOMATIC,
       );
       declareDecision(this, props.decision, {
@@ -101,33 +98,9 @@ export class StreamProcessor extends Construct implements IPodSelector, INetwork
     }
   }
 
-  /** The plan of the processor as plain data. @internal */
-  public get _plan(): WorkloadPlan {
-    return this.workload.plan;
-  }
-
-  /**
-   * Returns an object of the processor, for patches. A patched object is marked, and the rules check it with the
-   * patches.
-   * @throws if the object does not exist; the error lists the existing objects
-   */
-  public object(kind: string, name: string): ApiObject {
-    return this.workload.object(kind, name);
-  }
-
   /** The selector of all its pods: JobManagers, TaskManagers or other workers, and tasks. */
   public toPodSelectorConfig(): PodSelectorConfig {
     return jobPodSelector(this.application.system, this.processorName, this.namespaceName);
-  }
-
-  /** The processor as a peer in other network policies. */
-  public toNetworkPolicyPeerConfig(): NetworkPolicyPeerConfig {
-    return { podSelector: this.toPodSelectorConfig() };
-  }
-
-  /** The processor as a pod selector. */
-  public toPodSelector(): IPodSelector | undefined {
-    return this;
   }
 
   private resolveRequest(
@@ -355,4 +328,42 @@ function transactionEdits(sink: FlowPlan): PropEdits<StreamRequest> {
     rules: [Rule.DELIVERY_END_TO_END],
     edits: [{ fix: fix`wrap it in Sink.transactional() if the program writes in transactions`, apply }],
   };
+}
+
+/**
+ * Returns the plan in which the pods that share a ReadWriteOnce PVC run on the same node. That is only possible if no
+ * failure must be survived. A program that accepts the risk `storage/shared` places the pods itself.
+ */
+function withPodsOnOneNode(plan: WorkloadPlan): WorkloadPlan {
+  if (plan.guarantees.survives !== Failure.NONE) return plan;
+  if (plan.acceptedRisks.some(({ rule }) => rule === Rule.STORAGE_SHARED.id)) return plan;
+
+  const claims = (plan.claims ?? []).filter(({ access }) => access === ClaimAccess.ONE_NODE).map(({ name }) => name);
+  const sharing = new Set(
+    claims
+      .map((claim) => componentsThatMount(plan, claim))
+      .filter(hasSeveralPods)
+      .flat(),
+  );
+  const mustSpread = [...sharing].some(({ placement = [] }) => placement.some(({ required }) => required));
+  if (sharing.size === 0 || mustSpread) return plan;
+  return { ...plan, onOneNode: [...sharing].map(({ name }) => name) };
+}
+
+function componentsThatMount({ components }: WorkloadPlan, claim: string): ComponentPlan[] {
+  return components.filter(({ shared = [] }) => shared.some((volume) => volume.claimName === claim));
+}
+
+function hasSeveralPods(components: ComponentPlan[]): boolean {
+  return components.reduce((sum, { replicas }) => sum + replicas, 0) > 1;
+}
+
+/** Returns the plan with the alerts of a suspended processor, if it is suspended. */
+function withSuspension({ suspended }: StreamRequest, plan: WorkloadPlan): WorkloadPlan {
+  if (!suspended) return plan;
+  const { monitoring } = plan;
+  if (!monitoring || monitoring.alerts.length === 0) return plan;
+  // Without any alert the rules would not be rendered, and a tool that does not prune would leave the former ones.
+  const [runbooks] = monitoring.alerts[0].runbook.split('#');
+  return { ...plan, monitoring: { ...monitoring, alerts: [suspendedAlert(runbooks)] } };
 }

@@ -1,6 +1,7 @@
 import { Chart } from 'cdk8s';
 import { IConstruct } from 'constructs';
-import { RunFolder, RunFolders } from './folders';
+import { RunFolders } from './folders';
+import { RunFolder } from './store-locations';
 import { TrainingJobProps } from './training-props';
 import { refuse } from '../../core/guarantees/message';
 import { memoize } from '../../core/manifests/lookups';

@@ -1,20 +1,13 @@
 import { CheckpointRequest } from './checkpoints';
 import { checkContinues } from './continues';
 import { DataSet } from './data-set';
-import { folderOrUrl, StoreLocation } from './store-locations';
+import { folderOrUrl, RunFolder, StoreLocation } from './store-locations';
 import { TrainingJobProps } from './training-props';
 import { refuse } from '../../core/guarantees/message';
 import { suggestValidSpelling } from '../../core/props/hint-code';
 import { checkNamePart, formatValue } from '../../core/props/values';
 import { StoreRequest } from '../../core/store';
 import { JOB_PLACEHOLDER } from '../../render/builtin/jobs/job-name';
-
-/** A folder of a store that a run reads or writes. */
-export interface RunFolder {
-  readonly location: StoreLocation;
-  /** The path in the store. It is empty for the whole store. */
-  readonly folder: string;
-}
 
 /** The folders of a run. */
 export interface RunFolders {

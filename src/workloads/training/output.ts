@@ -1,6 +1,6 @@
 import { Construct } from 'constructs';
 import { DataSet } from './data-set';
-import { RunFolder } from './folders';
+import { RunFolder } from './store-locations';
 import { refuse } from '../../core/guarantees/message';
 import { requireChartNamespace } from '../../core/props/construct';
 import { IStore, StoreRequest } from '../../core/store';

@@ -1,9 +1,8 @@
 import { describeLostNodeCost } from './cost';
-import { withEntryPoint } from './entry-point';
+import { checkScriptsCanRun, withEntryPoint } from './entry-point';
 import { RunFolders } from './folders';
 import { ITrainingFramework, TrainingRequest } from './framework';
 import { withNetwork } from './network/with-network';
-import { withSetup } from './setup';
 import { checkStartDeadline, withStallAndEvictionLimits } from './stall-limits';
 import { hasStartStep, withStartStep } from './start-step';
 import { withStoredResults } from './stored-results';
@@ -17,6 +16,7 @@ import { ComponentPlan, SuccessPolicy, WorkingFilePlan, WorkloadPlan } from '../
 import { isIntervalSchedule } from '../../core/props/cron';
 import { resolveSchedule, cronIntervalsSeconds } from '../../core/props/schedule';
 import { afterPlan, AwaitedJob, checkAfterIsAllowed } from '../../render/after';
+import { resolveSetup } from '../files/setup';
 
 /** On GKE, a TPU slice with several machines is one node pool: https://github.com/kubernetes-sigs/jobset/issues/280 */
 const GKE_POOL_LABEL = 'cloud.google.com/gke-nodepool';
@@ -107,4 +107,12 @@ function withScheduleOrAfter(
   }
   checkAfterIsAllowed(path, schedule !== undefined, props.suspended);
   return { ...component, job: { ...finish, after: afterPlan(path, namespaceName, earlier, props) } };
+}
+
+/** Returns the component with the user's script. */
+function withSetup(path: string, component: ComponentPlan, props: TrainingJobProps): ComponentPlan {
+  const { setup } = props;
+  if (setup === undefined) return component;
+  checkScriptsCanRun(path, props, { what: 'setup', purpose: 'runs it', alternative: 'remove setup' });
+  return { ...component, setup: resolveSetup(path, setup) };
 }

@@ -1,8 +1,9 @@
 import { posix } from 'path';
 import { formerPodSelectors } from './continues';
-import { listFolders, pathOrUrl, RunFolder, RunFolders } from './folders';
+import { listFolders, pathOrUrl, RunFolders } from './folders';
 import { TrainingRequest } from './framework';
 import { trainingScriptText } from './scripts';
+import { RunFolder } from './store-locations';
 import { pathOrRemote } from './stored-results';
 import { TrainingJobProps } from './training-props';
 import { refuse } from '../../core/guarantees/message';

@@ -83,3 +83,10 @@ export function storeAccessFields(path: string, site: SitePlan, locations: Store
   });
   return { environment, secrets, shared, claims: uniqueClaims, stores, ...resolveStoreCredentials(path, site, stores) };
 }
+
+/** A folder of a store that a run reads or writes. */
+export interface RunFolder {
+  readonly location: StoreLocation;
+  /** The path in the store. It is empty for the whole store. */
+  readonly folder: string;
+}

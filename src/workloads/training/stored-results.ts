@@ -1,8 +1,9 @@
 import { CheckpointRequest } from './checkpoints';
 import { canRunScripts, checkScriptsCanRun } from './entry-point';
-import { pathOrUrl, RunFolder, RunFolders, startFolder } from './folders';
+import { pathOrUrl, RunFolders, startFolder } from './folders';
 import { TrainingRequest } from './framework';
 import { trainingScriptText } from './scripts';
+import { RunFolder } from './store-locations';
 import { TrainingJobProps } from './training-props';
 import { refuse } from '../../core/guarantees/message';
 import { acceptsRisk } from '../../core/guarantees/named-violations';

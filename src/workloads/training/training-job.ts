@@ -1,10 +1,10 @@
-import { ApiObject, App } from 'cdk8s';
-import { INetworkPolicyPeer, IPodSelector, NetworkPolicyPeerConfig, PodSelectorConfig } from 'cdk8s-plus-27';
+import { App } from 'cdk8s';
+import { PodSelectorConfig } from 'cdk8s-plus-27';
 import { Construct } from 'constructs';
 import { describeLostNodeCost } from './cost';
 import { DataSet } from './data-set';
 import { checkFolderWriters } from './folder-writers';
-import { resolveRunFolders, RunFolders } from './folders';
+import { resolveRunFolders } from './folders';
 import { TrainingRequest } from './framework';
 import { checkHiddenFailures } from './hidden-failures';
 import { checkCheckpointsAreUsed, checkTemporaryOutputs } from './lost-results';
@@ -16,24 +16,25 @@ import { resolveTrainingRequest } from './request';
 import { SHELL_PROGRAM } from './shell';
 import { SingleProcess } from './single-process';
 import { findStartedScripts } from './started-scripts';
-import { TrainingJobProps } from './training-props';
+import { RunFolder } from './store-locations';
+import { ITrainingJob, TrainingJobProps } from './training-props';
 import { checkScriptExists } from './working-files';
 import { Fix, fix, formatAlternatives } from '../../core/guarantees/fix';
-import { declareRisks, refuseUnlessAccepted } from '../../core/guarantees/named-violations';
+import { refuseUnlessAccepted } from '../../core/guarantees/named-violations';
 import { Rule } from '../../core/guarantees/rule';
 import { SitePlan, WorkloadPlan } from '../../core/plan';
 import { resolveSite } from '../../core/platform/construct-site';
 import { withPlatformDefaults } from '../../core/platform/defaults';
-import { requireChartNamespace, resolveConstructName } from '../../core/props/construct';
+import { resolveConstructName } from '../../core/props/construct';
 import { declareDecision } from '../../core/props/decision-object';
 import { variableNames } from '../../core/props/pod';
 import { checkNamePart } from '../../core/props/values';
 import { referencedNames } from '../../core/props/variable-references';
 import { StoreUse } from '../../core/store/store';
-import { AwaitedJob } from '../../render/after';
 import { chooseRenderer } from '../../render/operator/choose-renderer';
 import { PlannedWorkload } from '../../render/planned-workload';
 import { Naming } from '../../render/unique-names';
+import { DataWorkload } from '../data-workload';
 import { resolveWorkingFiles } from '../files/working-files';
 import { registerJobGrantee } from '../grantees/grantees';
 import { jobPodSelector } from '../grantees/pod-selector';
@@ -114,39 +115,34 @@ function suggestCheckpoints({ interruptible }: SitePlan, { spot }: TrainingJobPr
  * a stable name. If a pod is lost, the job restarts from its last checkpoint. A run can't be changed: each new run is a
  * separate job.
  */
-export class TrainingJob extends Construct implements IPodSelector, INetworkPolicyPeer {
+export class TrainingJob extends DataWorkload implements ITrainingJob {
   /**
    * The job's name with its run, `mnist-r7`, which is the first part of all object names. Only the objects that all
    * runs share have names without the run.
    */
   public readonly jobName: string;
-  /** Its Kubernetes namespace. */
-  public readonly namespaceName: string;
-  private readonly workload: PlannedWorkload;
-  private readonly asEarlierJob: AwaitedJob;
-  private readonly folders: RunFolders;
-  /** The job in `after`, the job in that one's `after`, and so on. */
-  private readonly awaitedJobs: TrainingJob[];
+  /** @internal */
+  public readonly _run: ITrainingJob['_run'];
+
+  private readonly output?: RunFolder;
 
   /**
    * @throws if the declaration is not valid; the error contains the construct's path, the problem and the fix
    */
   constructor(scope: Construct, id: string, props: TrainingJobProps) {
-    super(scope, id);
-    declareRisks(this, props.acceptedRisks);
+    super(scope, id, props.acceptedRisks);
     const { path } = this.node;
     const name = resolveConstructName(scope, id, 'jobName', props.jobName);
     this.jobName = `${name}-${checkNamePart(path, 'run', props.run, 'r7')}`;
-    this.namespaceName = requireChartNamespace(this);
     const site = resolveSite(this, props.platform);
     props.platform?.applyTo(this);
     props = withPlatformDefaults(path, site, props);
     const mechanism = chooseRenderer(path, props.operator, this.namespaceName, site);
     const queue = props.queue?._queue(path, this.namespaceName, site);
     const framework = props.framework ?? new SingleProcess(props);
-    const earlier = props.after?.asEarlierJob;
+    const earlier = props.after?._run;
     const grantee = registerJobGrantee(this, this.namespaceName, name);
-    const folders = resolveRunFolders(path, name, props, props.after?.folders.checkpoints);
+    const folders = resolveRunFolders(path, name, props, earlier?.checkpoints);
     const context = {
       path,
       workName: name,
@@ -168,13 +164,13 @@ export class TrainingJob extends Construct implements IPodSelector, INetworkPoli
       workName: name,
       changes: ruleHints(site, props),
     };
-    this.asEarlierJob = { construct: this, plan };
-    this.folders = folders;
-    this.awaitedJobs = props.after ? [props.after, ...props.after.awaitedJobs] : [];
-    checkDataFromOtherJobs(this, props.data ?? [], this.awaitedJobs);
-    this.workload = new PlannedWorkload(this, plan, mechanism, trainingNaming(name, props.run), props.pods);
-    checkFolderWriters({ job: this, namespaceName: this.namespaceName, props, awaited: this.awaitedJobs }, folders);
-    grantee.attachWorkload(this.workload);
+    const awaited = earlier ? [earlier.construct, ...earlier.awaited] : [];
+    this._run = { construct: this, plan, checkpoints: folders.checkpoints, awaited };
+    this.output = folders.output;
+    checkDataFromOtherJobs(this, props.data ?? [], awaited);
+    const workload = new PlannedWorkload(this, plan, mechanism, trainingNaming(name, props.run), props.pods);
+    checkFolderWriters({ job: this, namespaceName: this.namespaceName, props, awaited }, folders);
+    grantee.attachWorkload(workload);
     props.queue?._attach(this, plan);
     checkReferences(request, props);
     checkTemporaryOutputs(request, props, scripts, folders);
@@ -196,17 +192,12 @@ export class TrainingJob extends Construct implements IPodSelector, INetworkPoli
     }
   }
 
-  /** The plan of the job as plain data. @internal */
-  public get _plan(): WorkloadPlan {
-    return this.workload.plan;
-  }
-
   /**
    * One line about the cost of a lost node in accelerator hours, for the output of a program. With accelerators, it is
    * also the annotation `cdk8s-data/summary`.
    */
   public get summary(): string {
-    return `${this.node.path}: ${describeLostNodeCost(this.asEarlierJob.plan)}`;
+    return `${this.node.path}: ${describeLostNodeCost(this._run.plan)}`;
   }
 
   /**
@@ -215,31 +206,13 @@ export class TrainingJob extends Construct implements IPodSelector, INetworkPoli
    * @throws if this job has no `output`
    */
   public outputAs(name: string): DataSet {
-    const scheduled = this.asEarlierJob.plan.components.some(({ job }) => job?.schedule !== undefined);
-    return outputAsData(this, scheduled, name, this.folders.output);
-  }
-
-  /**
-   * Returns an object of the job, for patches. A patched object is marked, and the rules check it with the patches.
-   * @throws if the object does not exist; the error lists the existing objects
-   */
-  public object(kind: string, name: string): ApiObject {
-    return this.workload.object(kind, name);
+    const scheduled = this._run.plan.components.some(({ job }) => job?.schedule !== undefined);
+    return outputAsData(this, scheduled, name, this.output);
   }
 
   /** The selector of all its pods. */
   public toPodSelectorConfig(): PodSelectorConfig {
-    return jobPodSelector(this.asEarlierJob.plan.system, this.jobName, this.namespaceName);
-  }
-
-  /** The job as a peer in other network policies. */
-  public toNetworkPolicyPeerConfig(): NetworkPolicyPeerConfig {
-    return { podSelector: this.toPodSelectorConfig() };
-  }
-
-  /** The job as a pod selector. */
-  public toPodSelector(): IPodSelector | undefined {
-    return this;
+    return jobPodSelector(this._run.plan.system, this.jobName, this.namespaceName);
   }
 }
 

@@ -1,21 +1,32 @@
 import { Duration, Size } from 'cdk8s';
 import { ContainerResources } from 'cdk8s-plus-27';
+import { IConstruct } from 'constructs';
 import { Accelerator } from './accelerator';
 import { Checkpoints } from './checkpoints';
 import { DataSet } from './data-set';
 import { ITrainingFramework } from './framework';
 import { Network } from './network';
+import { RunFolder } from './store-locations';
 import { Sweep } from './sweep';
-import type { TrainingJob } from './training-job';
 import { Risk } from '../../core/guarantees/risk';
 import { Metrics } from '../../core/metrics/metrics';
 import { PodOptions } from '../../core/plan';
 import { Platform } from '../../core/platform/platform';
 import { DecisionOptions } from '../../core/props/decision';
 import { IStore } from '../../core/store';
+import { AwaitedJob } from '../../render/after';
 import { ITrainingController } from '../../render/operator/installed-operator';
 import { IWorkQueue } from '../../render/operator/work-queue';
 import { TrainingFiles } from '../files/training-files';
+
+/** A `TrainingJob` that another one can wait for. */
+export interface ITrainingJob extends IConstruct {
+  /**
+   * `awaited`: the job in its `after`, the job in that one's `after`, and so on.
+   * @internal
+   */
+  readonly _run: AwaitedJob & { readonly checkpoints?: RunFolder; readonly awaited: IConstruct[] };
+}
 
 /**
  * Properties of a `TrainingJob`.
@@ -113,7 +124,7 @@ export interface TrainingJobProps {
    * CronJob.
    * @default - the job starts immediately
    */
-  readonly after?: TrainingJob;
+  readonly after?: ITrainingJob;
   /**
    * The image that waits for `after` and `continues`, and opens object stores. It needs bash, and a wget that verifies
    * certificates. With `shell: false`, it also copies `files`.

@@ -1,11 +1,4 @@
-import { ApiObject } from 'cdk8s';
-import {
-  INetworkPolicyPeer,
-  IPodSelector,
-  LabelSelector,
-  NetworkPolicyPeerConfig,
-  PodSelectorConfig,
-} from 'cdk8s-plus-27';
+import { LabelSelector, PodSelectorConfig } from 'cdk8s-plus-27';
 import { Construct } from 'constructs';
 import { KafkaCaptureOptions } from './capture/capture-options';
 import { DEBEZIUM_PLUGIN, hasDebezium } from './capture/debezium';
@@ -22,7 +15,7 @@ import { WorkersRequest } from './workers-request';
 import { addStateTopic } from './written-topics';
 import { replicasEdits } from '../../../core/guarantees/edits';
 import { refuse } from '../../../core/guarantees/message';
-import { acceptsRisk, declareRisks } from '../../../core/guarantees/named-violations';
+import { acceptsRisk } from '../../../core/guarantees/named-violations';
 import { Rule } from '../../../core/guarantees/rule';
 import { addValidation } from '../../../core/guarantees/validation';
 import type * as k8s from '../../../core/manifests/k8s';
@@ -31,7 +24,7 @@ import { oncePerSynthesis } from '../../../core/manifests/write/single-validatio
 import { ContentPlan, Delivery, SecretMountPlan, WorkloadPlan } from '../../../core/plan';
 import { resolveSite } from '../../../core/platform/construct-site';
 import { withPlatformDefaults } from '../../../core/platform/defaults';
-import { resolveAcceptedRisks, requireChartNamespace, resolveConstructName } from '../../../core/props/construct';
+import { resolveAcceptedRisks, resolveConstructName } from '../../../core/props/construct';
 import { suggestValidSpelling } from '../../../core/props/hint-code';
 import { checkImageRegistry } from '../../../core/props/image';
 import { checkPodsProp } from '../../../core/props/pod';
@@ -45,6 +38,7 @@ import { tcpPorts } from '../../../render/builtin/networking/egress/rules';
 import { PlannedWorkload } from '../../../render/planned-workload';
 import { grantedVariablesOf } from '../../../workloads/cluster/clients/client-variables';
 import { downloadVariables, resolveDownloads, parseDestination } from '../../../workloads/cluster/downloads';
+import { DataWorkload } from '../../../workloads/data-workload';
 import { GranteeContainer } from '../../../workloads/grantees/grantee';
 import { registerJobGrantee, forwardGrantsToJob } from '../../../workloads/grantees/grantees';
 import { resolveStreamGuarantees } from '../../../workloads/stream/stream-guarantees';
@@ -59,7 +53,7 @@ const CONNECTOR_NAME = /^[a-z0-9]([-a-z0-9]{0,38}[a-z0-9])?$/;
  * Workers of Kafka Connect, with the connectors that they run. An apply adds, changes, pauses and removes connectors,
  * and failed tasks are restarted. All connectors share the workers' user in Kafka and can read each other's Secrets.
  */
-export class KafkaConnect extends Construct implements IPodSelector, INetworkPolicyPeer {
+export class KafkaConnect extends DataWorkload {
   /**
    * Declares workers, like the constructor.
    * @throws as the constructor does
@@ -70,8 +64,6 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
 
   /** The first part of all object names, and the name of the workers' user and group in Kafka. */
   public readonly connectName: string;
-  /** Its Kubernetes namespace. */
-  public readonly namespaceName: string;
   private readonly onStrimzi: boolean;
   private readonly podLabels: Record<string, string>;
   private readonly workersRequest: WorkersRequest;
@@ -83,13 +75,11 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
    * @throws if the declaration is not valid; the error contains the construct's path, the problem and the fix
    */
   constructor(scope: Construct, id: string, props: KafkaConnectProps) {
-    super(scope, id);
-    declareRisks(this, props.acceptedRisks);
+    super(scope, id, props.acceptedRisks);
     const { path } = this.node;
     const { kafka } = props;
     const name = resolveConstructName(scope, id, 'connectName', props.connectName);
     this.connectName = checkNamePart(path, 'connectName', name, 'connect');
-    this.namespaceName = requireChartNamespace(this);
     const { operator, existing, guarantees: kafkaGuarantees } = kafka._clients.facts;
     // Workers with the same group would run and delete each other's connectors, and others use an existing cluster too.
     const workerGroup = existing ? `${this.namespaceName}.${name}` : name;
@@ -160,11 +150,6 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
     );
   }
 
-  /** The plan of the workers as plain data. Its contents are the connectors. @internal */
-  public get _plan(): WorkloadPlan {
-    return this.workload.plan;
-  }
-
   /**
    * Declares a connector of any plugin. Its positions belong to its name, so a renamed connector starts again.
    * @param name lower-case letters, digits and hyphens
@@ -202,27 +187,9 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
     return KafkaMirror._of(this.connectorsContext, name, options);
   }
 
-  /**
-   * Returns an object of the workers, for patches. A patched object is marked, and the rules check it with the patches.
-   * @throws if the object does not exist; the error lists the existing objects
-   */
-  public object(kind: string, name: string): ApiObject {
-    return this.workload.object(kind, name);
-  }
-
   /** The selector of the workers' pods. */
   public toPodSelectorConfig(): PodSelectorConfig {
     return { labelSelector: LabelSelector.of({ labels: this.podLabels }), namespaces: { names: [this.namespaceName] } };
-  }
-
-  /** The workers as a peer in other network policies. */
-  public toNetworkPolicyPeerConfig(): NetworkPolicyPeerConfig {
-    return { podSelector: this.toPodSelectorConfig() };
-  }
-
-  /** The workers as a pod selector. */
-  public toPodSelector(): IPodSelector | undefined {
-    return this;
   }
 
   private resolveRequest(userProps: KafkaConnectProps, group: string): Omit<WorkersRequest, 'kafka'> {
