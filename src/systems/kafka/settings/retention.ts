@@ -78,19 +78,6 @@ export function hasRetentionChange(before: KafkaSettings, after: KafkaSettings):
 /** The end of a message about deleted records. */
 export const ACCEPT_LOSS_HINT = 'If these records are not needed, let this rule through';
 
-/** Returns the changed settings of a topic that delete records. */
-export function topicRetentionLosses(
-  before: TopicAndBrokerSettings,
-  after: TopicAndBrokerSettings,
-): { readonly key: string; readonly remedy: string }[] {
-  return hasRetentionChange(before.topic, after.topic)
-    ? recordLosses(before, after).map(({ key, description, safeValue }) => ({
-        key,
-        remedy: `${description}. Write '${key}': '${safeValue}'. ${ACCEPT_LOSS_HINT}`,
-      }))
-    : [];
-}
-
 interface Retention {
   /** The value from the manifest. */
   readonly policy: string;

@@ -1,19 +1,12 @@
 import { lostAccesses, describeLostAccess } from './acls';
-import { brokerRetentionLosses, ClusterSettings } from './broker-settings';
 import { listenerChanges, replicationFactorChanges, issuerChanges } from './cluster-shape';
 import { ClusterContents, readClusterContents } from './contents';
+import { brokerSettingHarms, ClusterSettings, topicSettingHarms } from './setting-harms';
 import { FindHoldConflicts, loginRuleConflicts } from '../../../../core/changes/held-server';
 import { asImpossible, Effect } from '../../../../core/changes/known-kind';
 import { CompareSystems, DeclaredSystem, findSameSystem, SystemChange } from '../../../../core/changes/system-change';
 import { BROKER } from '../../identity';
 import { MAX_CONNECTIONS_KEY } from '../../settings/connection-limit';
-import {
-  BROKER_MAX_BATCH_KEY,
-  describeLowerBrokerLimit,
-  describeLowerTopicLimit,
-  TOPIC_MAX_BATCH_KEY,
-} from '../../settings/record-size';
-import { topicRetentionLosses } from '../../settings/retention';
 
 /** The effects on topics, users and records when the Job of a changed cluster runs. */
 export const kafkaChanges: CompareSystems = (previous, next) =>
@@ -71,19 +64,13 @@ function brokerSettingChanges(before: ClusterContents, after: ClusterContents): 
     effect,
     remedy,
   });
-  const sizeRemedy = describeLowerBrokerLimit(
-    before.brokerSettings,
-    after.brokerSettings,
-    clusterSettings(before).topics.values(),
-  );
   const [hadConnections, hasConnections] = [before, after].map(({ brokerSettings }) =>
     Number(brokerSettings[MAX_CONNECTIONS_KEY] ?? Infinity),
   );
   return [
-    ...brokerRetentionLosses(clusterSettings(before), clusterSettings(after)).map(({ key, remedy }) =>
-      settingChange(Effect.RETENTION_SHORTENED, key, remedy),
+    ...brokerSettingHarms(clusterSettings(before), clusterSettings(after)).map(({ effect, key, remedy }) =>
+      settingChange(effect, key, remedy),
     ),
-    ...(sizeRemedy === undefined ? [] : [settingChange(Effect.CLIENTS_BROKEN, BROKER_MAX_BATCH_KEY, sizeRemedy)]),
     ...(hasConnections < hadConnections
       ? [settingChange(Effect.CONTENTS_CHANGED, MAX_CONNECTIONS_KEY, FEWER_CONNECTIONS_EFFECT)]
       : []),
@@ -124,18 +111,14 @@ function topicChanges(
       countChange('partitions', 'partitions'),
       countChange('replicas', 'replicationFactor'),
     ];
-    const settingChange = (effect: Effect, key: string, remedy: string) =>
-      topicChange(effect, ['config', key], remedy, former.settings[key], topic.settings[key]);
     const [before, after] = [
       { topic: former.settings, brokers: previous.brokerSettings },
       { topic: topic.settings, brokers: next.brokerSettings },
     ];
-    const sizeRemedy = describeLowerTopicLimit(before, after);
     return [
-      ...topicRetentionLosses(before, after).map(({ key, remedy }) =>
-        settingChange(Effect.RETENTION_SHORTENED, key, remedy),
+      ...topicSettingHarms(before, after).map(({ effect, key, remedy }) =>
+        topicChange(effect, ['config', key], remedy, former.settings[key], topic.settings[key]),
       ),
-      ...(sizeRemedy === undefined ? [] : [settingChange(Effect.CLIENTS_BROKEN, TOPIC_MAX_BATCH_KEY, sizeRemedy)]),
       ...(topic.partitions < former.partitions
         ? asImpossible([
             partitionsChange(

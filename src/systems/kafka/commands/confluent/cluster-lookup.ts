@@ -1,7 +1,8 @@
 import { groupKindOf, KubeObject, objectNameOf } from '../../../../core/manifests/kube-object';
 import { groupByKeys, memoize } from '../../../../core/manifests/lookups';
-import { at } from '../../../../core/manifests/value';
+import { asMap, at } from '../../../../core/manifests/value';
 import { GROUP } from '../../confluent/release';
+import { ClusterSettings } from '../changes/setting-harms';
 
 const [KAFKA, TOPIC] = [`${GROUP}/Kafka`, `${GROUP}/KafkaTopic`];
 
@@ -28,9 +29,11 @@ export function findKafkaResource(topic: KubeObject, objects: KubeObject[]): Kub
   return indexByKindAndCluster(objects).get(`${KAFKA} ${clusterKey(topic)}`)?.[0];
 }
 
-/** Returns the topics of a cluster in `objects`. */
-export function topicsOfCluster(kafka: KubeObject, objects: KubeObject[]): KubeObject[] {
-  return indexByKindAndCluster(objects).get(`${TOPIC} ${clusterKey(kafka)}`) ?? [];
+/** Returns the settings of a cluster's brokers, and of its topics in `objects`. */
+export function readClusterSettings(kafka: KubeObject, objects: KubeObject[]): ClusterSettings {
+  const topics = indexByKindAndCluster(objects).get(`${TOPIC} ${clusterKey(kafka)}`) ?? [];
+  const settingsOf = (topic: KubeObject) => [readTopicName(topic), asMap(at(topic, 'spec', 'configs'))] as const;
+  return { brokers: readBrokerSettings(kafka), topics: new Map(topics.map(settingsOf)) };
 }
 
 /** Returns the name of a topic in Kafka. */

@@ -1,14 +1,11 @@
-import { readBrokerSettings, readTopicName, topicsOfCluster } from './cluster-lookup';
-import { asImpossible, ComparedManifests, Consequence, Effect, KnownKind } from '../../../../core/changes/known-kind';
-import { KubeObject } from '../../../../core/manifests/kube-object';
-import { at, asMap } from '../../../../core/manifests/value';
+import { readBrokerSettings, readClusterSettings } from './cluster-lookup';
+import { asImpossible, Consequence, Effect, KnownKind } from '../../../../core/changes/known-kind';
 import { compareMinors } from '../../../../core/props/version';
 import { isReplacedBy } from '../../../../operators/custom-resources/replaced-cluster';
 import { SpecChange } from '../../../../operators/custom-resources/spec-change';
 import { parseQuantity } from '../../../../render/builtin/quantity';
 import { findKafkaRelease, GROUP } from '../../confluent/release';
-import { describeLowerBrokerLimit } from '../../settings/record-size';
-import { brokerRetentionLosses } from '../changes/broker-settings';
+import { brokerSettingHarms } from '../changes/setting-harms';
 
 const PVCS_DELETED =
   'its PVCs are deleted with it, and their volumes too unless the StorageClass has reclaimPolicy: Retain';
@@ -67,11 +64,12 @@ export const KAFKA_KIND: KnownKind = {
   isReplacedBy,
   placementPath: () => ['spec', 'podTemplate'],
   describeDataLoss: () => `${PVCS_DELETED}: keep it`,
-  consequences: (before, after, context) => {
+  consequences: (before, after, { previous, next }) => {
     if (!before) return [];
     const change = new SpecChange(before, after);
+    const harms = brokerSettingHarms(readClusterSettings(before, previous), readClusterSettings(after, next));
     return [
-      ...brokerSettingChanges(before, after, context),
+      ...harms.map(({ effect, remedy }) => ({ effect, remedy, path: ['spec', 'configOverrides', 'server'] })),
       ...brokerCountChanges(change),
       ...listenerChanges(change),
       ...upgradeChanges(change),
@@ -186,35 +184,5 @@ function commonMemberChanges(change: SpecChange): Consequence[] {
         )
       : []),
     ...change.effectIfChanged(Effect.RESTARTED, POD_FIELDS, ROLLING_RESTART),
-  ];
-}
-
-/** Returns the effects of changed broker settings on topics that do not override them. */
-function brokerSettingChanges(
-  before: KubeObject,
-  after: KubeObject,
-  { previous, next }: ComparedManifests,
-): Consequence[] {
-  const [settingsBefore, settingsAfter] = [[before, previous] as const, [after, next] as const].map(
-    ([kafka, objects]) => ({
-      brokers: readBrokerSettings(kafka),
-      topics: new Map(
-        topicsOfCluster(kafka, objects).map((topic) => [readTopicName(topic), asMap(at(topic, 'spec', 'configs'))]),
-      ),
-    }),
-  );
-  const path = ['spec', 'configOverrides', 'server'];
-  const sizeRemedy = describeLowerBrokerLimit(
-    settingsBefore.brokers,
-    settingsAfter.brokers,
-    settingsBefore.topics.values(),
-  );
-  return [
-    ...brokerRetentionLosses(settingsBefore, settingsAfter).map(({ remedy }) => ({
-      effect: Effect.RETENTION_SHORTENED,
-      path,
-      remedy,
-    })),
-    ...(sizeRemedy === undefined ? [] : [{ effect: Effect.CLIENTS_BROKEN, path, remedy: sizeRemedy }]),
   ];
 }

@@ -3,9 +3,8 @@ import { asImpossible, ComparedManifests, Consequence, Effect, KnownKind } from 
 import { KubeObject } from '../../../../core/manifests/kube-object';
 import { at, asMap } from '../../../../core/manifests/value';
 import { SpecChange } from '../../../../operators/custom-resources/spec-change';
-import { describeLowerTopicLimit, TOPIC_MAX_BATCH_KEY } from '../../settings/record-size';
-import { topicRetentionLosses } from '../../settings/retention';
 import { describeDeletedTopic, describeKeptTopic } from '../changes/removed-topic';
+import { topicSettingHarms } from '../changes/setting-harms';
 
 /** The effects of changes to a KafkaTopic: https://docs.confluent.io/operator/3.4/co-manage-topics.html */
 export const TOPIC_KIND: KnownKind = {
@@ -29,7 +28,6 @@ function topicSettingChanges(
       brokers: readBrokerSettings(findKafkaResource(topic, objects)),
     }),
   );
-  const sizeRemedy = describeLowerTopicLimit(settingsBefore, settingsAfter);
   const removed = Object.keys(settingsBefore.topic).filter((key) => !(key in settingsAfter.topic));
   return [
     ...removed.map((key) => ({
@@ -37,13 +35,9 @@ function topicSettingChanges(
       path: ['spec', 'configs', key],
       remedy: `the operator may leave ${key}=${settingsBefore.topic[key]} in Kafka: write the value that you want instead of removing the setting`,
     })),
-    ...(sizeRemedy === undefined
-      ? []
-      : [{ effect: Effect.CLIENTS_BROKEN, path: ['spec', 'configs', TOPIC_MAX_BATCH_KEY], remedy: sizeRemedy }]),
-    ...topicRetentionLosses(settingsBefore, settingsAfter).map(({ key, remedy }) => ({
-      effect: Effect.RETENTION_SHORTENED,
+    ...topicSettingHarms(settingsBefore, settingsAfter).map(({ key, ...harm }) => ({
+      ...harm,
       path: ['spec', 'configs', key],
-      remedy,
     })),
   ];
 }

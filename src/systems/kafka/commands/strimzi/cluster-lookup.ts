@@ -2,6 +2,7 @@ import { groupKindOf, KubeObject, labelOf, objectNameOf } from '../../../../core
 import { groupByKeys, memoize } from '../../../../core/manifests/lookups';
 import { at, Fields, asMap, asMaps } from '../../../../core/manifests/value';
 import { STRIMZI_CLUSTER_LABEL } from '../../strimzi/identity';
+import { ClusterSettings } from '../changes/setting-harms';
 
 const KAFKA = 'kafka.strimzi.io/Kafka';
 
@@ -26,7 +27,7 @@ export function findKafkaResource(object: KubeObject, objects: KubeObject[]): Ku
 }
 
 /** Returns the topics of a cluster in `objects`. */
-export function topicsOfCluster(kafka: KubeObject, objects: KubeObject[]): KubeObject[] {
+function topicsOfCluster(kafka: KubeObject, objects: KubeObject[]): KubeObject[] {
   return indexByKindAndCluster(objects).get(`kafka.strimzi.io/KafkaTopic ${clusterKey(kafka)}`) ?? [];
 }
 
@@ -43,4 +44,10 @@ export function hasAutoRebalance(kafka: KubeObject | undefined, mode: 'add-broke
 /** Whether both objects belong to the same cluster. */
 export function isInSameCluster(object: KubeObject, other: KubeObject): boolean {
   return clusterKey(object) === clusterKey(other);
+}
+
+/** Returns the settings of a cluster's brokers and topics. */
+export function readClusterSettings(kafka: KubeObject, objects: KubeObject[]): ClusterSettings {
+  const settingsOf = (topic: KubeObject) => [objectNameOf(topic).name, asMap(at(topic, 'spec', 'config'))] as const;
+  return { brokers: readBrokerSettings(kafka), topics: new Map(topicsOfCluster(kafka, objects).map(settingsOf)) };
 }

@@ -1,11 +1,10 @@
-import { readBrokerSettings, topicsOfCluster } from './cluster-lookup';
+import { readClusterSettings } from './cluster-lookup';
 import { ComparedManifests, Consequence, Effect, KnownKind } from '../../../../core/changes/known-kind';
-import { KubeObject, objectNameOf } from '../../../../core/manifests/kube-object';
-import { at, Fields, asMap, asMaps, isDeepEqual } from '../../../../core/manifests/value';
+import { KubeObject } from '../../../../core/manifests/kube-object';
+import { at, Fields, asMaps, isDeepEqual } from '../../../../core/manifests/value';
 import { isReplacedBy } from '../../../../operators/custom-resources/replaced-cluster';
-import { BROKER_MAX_BATCH_KEY, describeLowerBrokerLimit } from '../../settings/record-size';
 import { POOLS_ANNOTATION } from '../../strimzi/identity';
-import { brokerRetentionLosses } from '../changes/broker-settings';
+import { brokerSettingHarms } from '../changes/setting-harms';
 
 const LISTENERS_PATH = ['spec', 'kafka', 'listeners'];
 
@@ -54,36 +53,12 @@ function poolsHashChanges(before: KubeObject, after: KubeObject): Consequence[] 
     : [];
 }
 
-/** Returns the effects of changed broker settings on topics that do not override them. */
-function brokerSettingChanges(
-  before: KubeObject,
-  after: KubeObject,
-  { previous, next }: ComparedManifests,
-): Consequence[] {
-  const [settingsBefore, settingsAfter] = [[before, previous] as const, [after, next] as const].map(
-    ([kafka, objects]) => ({
-      brokers: readBrokerSettings(kafka),
-      topics: new Map(
-        topicsOfCluster(kafka, objects).map((topic) => [objectNameOf(topic).name, asMap(at(topic, 'spec', 'config'))]),
-      ),
-    }),
+function brokerSettingChanges(before: KubeObject, after: KubeObject, manifests: ComparedManifests): Consequence[] {
+  const harms = brokerSettingHarms(
+    readClusterSettings(before, manifests.previous),
+    readClusterSettings(after, manifests.next),
   );
-  const settingChange = (effect: Effect, key: string, remedy: string): Consequence => ({
-    effect,
-    path: ['spec', 'kafka', 'config', key],
-    remedy,
-  });
-  const sizeRemedy = describeLowerBrokerLimit(
-    settingsBefore.brokers,
-    settingsAfter.brokers,
-    settingsBefore.topics.values(),
-  );
-  return [
-    ...brokerRetentionLosses(settingsBefore, settingsAfter).map(({ key, remedy }) =>
-      settingChange(Effect.RETENTION_SHORTENED, key, remedy),
-    ),
-    ...(sizeRemedy === undefined ? [] : [settingChange(Effect.CLIENTS_BROKEN, BROKER_MAX_BATCH_KEY, sizeRemedy)]),
-  ];
+  return harms.map(({ key, ...harm }) => ({ ...harm, path: ['spec', 'kafka', 'config', key] }));
 }
 
 function optionalString(value: unknown): string | undefined {

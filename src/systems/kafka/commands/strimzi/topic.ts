@@ -2,10 +2,9 @@ import { readBrokerSettings, clusterKey, findKafkaResource } from './cluster-loo
 import { asImpossible, ComparedManifests, Consequence, Effect, KnownKind } from '../../../../core/changes/known-kind';
 import { annotationOf, KubeObject, objectNameOf } from '../../../../core/manifests/kube-object';
 import { at, asMap } from '../../../../core/manifests/value';
-import { describeLowerTopicLimit, TOPIC_MAX_BATCH_KEY } from '../../settings/record-size';
-import { topicRetentionLosses } from '../../settings/retention';
 import { MORE_PARTITIONS_EFFECT } from '../changes/kafka-changes';
 import { describeDeletedTopic, describeKeptTopic } from '../changes/removed-topic';
+import { topicSettingHarms } from '../changes/setting-harms';
 
 const MANAGED_ANNOTATION = 'strimzi.io/managed';
 
@@ -49,15 +48,10 @@ function topicChanges(before: KubeObject, after: KubeObject, { previous, next }:
       brokers: readBrokerSettings(findKafkaResource(topic, objects)),
     }),
   );
-  const sizeRemedy = describeLowerTopicLimit(settingsBefore, settingsAfter);
   return [
-    ...(sizeRemedy === undefined
-      ? []
-      : [{ effect: Effect.CLIENTS_BROKEN, path: ['spec', 'config', TOPIC_MAX_BATCH_KEY], remedy: sizeRemedy }]),
-    ...topicRetentionLosses(settingsBefore, settingsAfter).map(({ key, remedy }): Consequence => ({
-      effect: Effect.RETENTION_SHORTENED,
+    ...topicSettingHarms(settingsBefore, settingsAfter).map(({ key, ...harm }) => ({
+      ...harm,
       path: ['spec', 'config', key],
-      remedy,
     })),
     ...(isNumberChanged(partitions) && partitions[1] > partitions[0]
       ? [fieldChange(Effect.CONTENTS_CHANGED, 'partitions', MORE_PARTITIONS_EFFECT)]
