@@ -13,8 +13,8 @@ import {
 import type * as k8s from '../../core/manifests/k8s';
 import { KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
 import { groupByKeys } from '../../core/manifests/lookups';
-import { podSpecsIn } from '../../core/manifests/pod-specs';
-import { asMaps, at, Fields, isMap } from '../../core/manifests/value';
+import { containersOfPod, podSpecsIn } from '../../core/manifests/pod-specs';
+import { asMaps, at, isMap } from '../../core/manifests/value';
 import { isLibraryObject } from '../../render/builtin/library-objects';
 import { INSTANCE_LABEL, NAME_LABEL } from '../../render/builtin/names';
 import { readExternalSystem } from '../command/external';
@@ -102,13 +102,9 @@ function needsRecord(object: KubeObject): boolean {
   return !isSupporting(object) && !object.apiVersion.startsWith('monitoring.coreos.com/');
 }
 
-function containersOf({ containers, initContainers }: k8s.PodSpec): Fields[] {
-  return [...asMaps(containers), ...asMaps(initContainers)];
-}
-
 /** Whether a pod has the variables of a bucket's grant. */
 function hasBucket(pod: k8s.PodSpec): boolean {
-  return containersOf(pod).some(({ env }) => {
+  return containersOfPod(pod).some(({ env }) => {
     const names = asMaps(env).map(({ name }) => String(name));
     return names.some((name) => name.endsWith('BUCKET_URL') && names.includes(name.replace(/URL$/, 'NAME')));
   });
@@ -116,7 +112,7 @@ function hasBucket(pod: k8s.PodSpec): boolean {
 
 /** Returns the ConfigMaps `<user>.<cluster>.<namespace>` that a pod mounts for users of other namespaces. */
 function foreignConfigMaps(pod: k8s.PodSpec): string[] {
-  const mounts = containersOf(pod).flatMap(({ volumeMounts }) => asMaps(volumeMounts));
+  const mounts = containersOfPod(pod).flatMap(({ volumeMounts }) => asMaps(volumeMounts));
   return mounts.flatMap(({ name, mountPath }) => {
     const [, cluster] = /^\/etc\/[^/]+\/([^/]+)\/config$/.exec(String(mountPath)) ?? [];
     if (cluster === undefined) return [];

@@ -1,6 +1,9 @@
+import { misspellingHint } from './misspelling';
 import { parseWithPasteHints, readTypedFile } from './pasted';
+import { stringifyJson } from '../../core/manifests/json-text';
 import { throwUsageError } from '../../core/manifests/read/usage-error';
 import { readYaml } from '../../core/manifests/read/yaml';
+import { Fields, isMap } from '../../core/manifests/value';
 
 /**
  * Reads a file with a list of accepted findings. `checkEntry` checks each entry; `requiredKeys` are named in the error
@@ -9,11 +12,25 @@ import { readYaml } from '../../core/manifests/read/yaml';
 export function readAcceptedFile<Entry>(
   file: string,
   requiredKeys: string[],
-  checkEntry: (entry: unknown, place: string) => Entry,
+  checkEntry: (entry: Fields, place: string) => Entry,
 ): Entry[] {
   return parseWithPasteHints(file, readTypedFile(file, '--accepted'), (text) =>
-    parseEntryList(file, text, requiredKeys).map((entry, i) => checkEntry(entry, `${file}: entry ${i + 1}`)),
+    parseEntryList(file, text, requiredKeys).map((entry, i) => {
+      const place = `${file}: entry ${i + 1}`;
+      if (isMap(entry)) return checkEntry(entry, place);
+      const [first] = requiredKeys;
+      const [expected, change] = [`a map with ${requiredKeys.join(', ')}`, `write "${first}: " before the ${first}`];
+      return throwUsageError(place, 'accepted finding', stringifyJson(entry), expected, change);
+    }),
   );
+}
+
+/** Refuses an entry with another key than these. */
+export function checkEntryKeys(entry: Fields, place: string, keys: string[]): void {
+  const unknown = Object.keys(entry).find((key) => !keys.includes(key));
+  if (unknown === undefined) return;
+  const change = misspellingHint(unknown, keys) ?? 'correct or remove it';
+  throwUsageError(place, 'accepted finding', `the key ${unknown}`, keys.join(', '), change);
 }
 
 function parseEntryList(file: string, text: string, requiredKeys: string[]): unknown[] {

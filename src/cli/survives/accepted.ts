@@ -3,9 +3,9 @@ import { ACCEPTED_FILE } from './usage';
 import { stringifyJson } from '../../core/manifests/json-text';
 import { groupByKeys } from '../../core/manifests/lookups';
 import { throwUsageError } from '../../core/manifests/read/usage-error';
-import { isMap } from '../../core/manifests/value';
+import { Fields } from '../../core/manifests/value';
 import { Verdict, VERDICTS } from '../../support/model/verdict';
-import { readAcceptedFile } from '../command/accepted-file';
+import { checkEntryKeys, readAcceptedFile } from '../command/accepted-file';
 import { misspellingHint } from '../command/misspelling';
 import { isWorseVerdict } from '../model/judge/explain';
 import { EventName, EVENTS, Report, SystemReport } from '../model/report';
@@ -43,27 +43,9 @@ export function readAcceptedFindings(file?: string): AcceptedEntry[] {
     : readAcceptedFile(file ?? ACCEPTED_FILE, ACCEPTANCE_KEYS, parseAcceptedEntry);
 }
 
-function parseAcceptedEntry(entry: unknown, place: string): AcceptedEntry {
-  if (!isMap(entry)) {
-    return throwUsageError(
-      place,
-      'accepted finding',
-      stringifyJson(entry),
-      `a map with ${ACCEPTANCE_KEYS.join(', ')}`,
-      'write "system: " before the system',
-    );
-  }
+function parseAcceptedEntry(entry: Fields, place: string): AcceptedEntry {
   const keys = [...(Object.hasOwn(entry, 'notJudged') ? ['notJudged', 'reason'] : ACCEPTANCE_KEYS), 'environment'];
-  const unknown = Object.keys(entry).find((key) => !keys.includes(key));
-  if (unknown !== undefined) {
-    throwUsageError(
-      place,
-      'accepted finding',
-      `the key ${unknown}`,
-      keys.join(', '),
-      misspellingHint(unknown, keys) ?? 'correct or remove it',
-    );
-  }
+  checkEntryKeys(entry, place, keys);
   const formatField = (key: string) =>
     entry[key] === undefined || entry[key] === null ? 'nothing' : stringifyJson(entry[key]);
   const readText = (key: string, change: string): string =>

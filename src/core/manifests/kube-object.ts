@@ -60,3 +60,12 @@ export const PATCHED_ANNOTATION = 'cdk8s-data/patched';
 export function namespaceOf(object: KubeObject): string {
   return objectNameOf(object).namespace ?? '';
 }
+
+/** Returns an object with further annotations. */
+export function withAnnotations<T extends Fields>(object: T, annotations: Record<string, string>): T {
+  if (Object.keys(annotations).length === 0) return object;
+  return {
+    ...object,
+    metadata: { ...object.metadata, annotations: { ...object.metadata?.annotations, ...annotations } },
+  };
+}

@@ -3,7 +3,7 @@
  * of containers.
  */
 import type * as k8s from './k8s';
-import { asMaps, Fields, isMap } from './value';
+import { asItems, asMaps, Fields, isMap } from './value';
 
 function isPodSpec(value: unknown): value is k8s.PodSpec {
   return isMap(value) && Array.isArray(value.containers);
@@ -40,4 +40,9 @@ export function podTemplatesIn(value: unknown, selector?: k8s.LabelSelector): Po
 
 function isPodTemplate(value: Fields): value is k8s.PodTemplateSpec {
   return asMaps(value.spec?.containers).length > 0;
+}
+
+/** Returns the init containers and the other containers of a pod, in this order. */
+export function containersOfPod(pod: Fields | undefined): (k8s.Container & Fields)[] {
+  return [...asItems<k8s.Container>(pod?.initContainers), ...asItems<k8s.Container>(pod?.containers)];
 }

@@ -88,8 +88,6 @@ export interface ConfigMapMountPlan {
   readonly configMapName: string;
   /** Absolute path of the folder in which its keys appear as files. */
   readonly path: string;
-  /** Whether a task of the workload creates it before this component is deployed. */
-  readonly createdByTask?: boolean;
   /** Whether the pods start without it. Its files appear when it is created. */
   readonly optional?: boolean;
 }

@@ -46,7 +46,7 @@ export function formatWithType(value: unknown): string {
 }
 
 /** Whether an object was written as `{ ... }`. Instances of classes may have other members than props. */
-export function isObjectLiteral(value: unknown): value is object {
+export function isObjectLiteral(value: unknown): value is Record<string, any> {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return false;
   const prototype = Object.getPrototypeOf(value);
   return prototype === null || Object.getPrototypeOf(prototype) === null;

@@ -6,12 +6,12 @@ import { markForeignTemplate } from '../manifests/write/foreign-templates';
  * Returns a function that reads the scripts of a folder, which the build copies next to the compiled code. Each file is
  * read once.
  */
-export function scriptReader(folder: string): (name: string) => string {
+export function scriptReader(folder: string, change = (text: string, _name: string) => text): (name: string) => string {
   const texts = new Map<string, string>();
   return (name) => {
     let text = texts.get(name);
     if (text === undefined) {
-      text = markForeignTemplate(readFileSync(join(folder, name), 'utf8'));
+      text = markForeignTemplate(change(readFileSync(join(folder, name), 'utf8'), name));
       texts.set(name, text);
     }
     return text;
@@ -24,16 +24,7 @@ export function scriptReader(folder: string): (name: string) => string {
  * restarts no pod.
  */
 export function strippedScriptReader(folder: string): (name: string) => string {
-  const read = scriptReader(folder);
-  const texts = new Map<string, string>();
-  return (name) => {
-    let text = texts.get(name);
-    if (text === undefined) {
-      text = markForeignTemplate(withoutComments(read(name), name));
-      texts.set(name, text);
-    }
-    return text;
-  };
+  return scriptReader(folder, withoutComments);
 }
 
 /**

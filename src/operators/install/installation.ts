@@ -11,7 +11,7 @@ import { InstalledOperatorProps } from './operator-props';
 import { checkNamespaceName, findCommonNamespace } from './watches';
 import { formatMessage, refuse, warn } from '../../core/guarantees/message';
 import { addValidation } from '../../core/guarantees/validation';
-import { KubeObject } from '../../core/manifests/kube-object';
+import { KubeObject, withAnnotations } from '../../core/manifests/kube-object';
 import { PlannedObject } from '../../core/manifests/write/planned-object';
 import { PodOptions, SitePlan } from '../../core/plan';
 import { InheritedProps, withPlatformDefaults } from '../../core/platform/defaults';
@@ -434,14 +434,6 @@ function registerSoleInstallation(scope: Construct, instance: OperatorInstance):
     });
   }
   installedByApp.set(root, [...others, { path, instance }]);
-}
-
-function withAnnotations<T extends KubeObject | ApiObjectProps>(object: T, annotations: Record<string, string>): T {
-  if (Object.keys(annotations).length === 0) return object;
-  return {
-    ...object,
-    metadata: { ...object.metadata, annotations: { ...object.metadata?.annotations, ...annotations } },
-  };
 }
 
 /** Formats the resources of a container for manifests. */

@@ -3,6 +3,7 @@ import { isRequired, Schema, SchemaShape } from './schema';
 import { SchemaFormat } from './schema-options';
 import { nearestWord } from '../../core/guarantees/nearest';
 import { withoutUndefined } from '../../core/plan/absent';
+import { isObjectLiteral } from '../../core/prop-check/code';
 import { booleanCode } from '../../core/props/hint-code';
 import { canonicalQuantity } from '../../render/builtin/quantity';
 
@@ -44,11 +45,11 @@ function normalizeValue(schema: Schema, input: any, path: string, errors: ValueE
   };
   switch (kind) {
     case 'object':
-      return isPlainObject(value)
+      return isObjectLiteral(value)
         ? normalizeObject(schema, value, path, errors)
         : reject('an object', `write ${lastFieldName(path)}: { ... }`);
     case 'map':
-      return isPlainObject(value)
+      return isObjectLiteral(value)
         ? normalizeMap(schema, value, path, errors)
         : reject('a map', `write ${lastFieldName(path)}: { name: ... }`);
     case 'list':
@@ -268,7 +269,7 @@ export function re2ToRegExp(pattern: string): RegExp | undefined {
 /** Returns the value as plain JSON without undefined fields. */
 function normalizeJson(value: any, path: string, errors: ValueError[]): any {
   if (Array.isArray(value)) return value.map((item, index) => normalizeJson(item ?? null, `${path}[${index}]`, errors));
-  if (isPlainObject(value)) {
+  if (isObjectLiteral(value)) {
     const entries = Object.entries(withoutUndefined(value));
     return Object.fromEntries(
       entries.map(([name, each]) => [name, normalizeJson(each, childPath(path, name), errors)]),
@@ -288,12 +289,6 @@ function normalizeJson(value: any, path: string, errors: ValueError[]): any {
     });
   }
   return value;
-}
-
-function isPlainObject(value: any): value is Record<string, any> {
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) return false;
-  const prototype = Object.getPrototypeOf(value);
-  return prototype === null || prototype === Object.prototype || Object.getPrototypeOf(prototype) === null;
 }
 
 function childPath(path: string, name: string): string {

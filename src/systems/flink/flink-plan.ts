@@ -66,7 +66,6 @@ import {
   ComponentPlan,
   ConfigMapMountPlan,
   Credentials,
-  Domain,
   SuccessPolicy,
   EndpointRole,
   Failure,
@@ -74,7 +73,6 @@ import {
   GroupPlan,
   LossEffect,
   ApiPermission,
-  PlacementPlan,
   ResourcePlan,
   MemberSelection,
   Takeover,
@@ -88,6 +86,7 @@ import { GIB, MIB } from '../../core/props/bytes';
 import { checkImage } from '../../core/props/image';
 import { checkNoSecretInArguments } from '../../core/props/program';
 import { resolveDiskBytes, requestedCpuMillis, resolveResources, processMemory } from '../../core/props/resources';
+import { memberPlacement } from '../../workloads/cluster/members/placement';
 import { StreamRequest } from '../../workloads/stream/stream-request';
 
 /**
@@ -278,7 +277,7 @@ function leaderComponent(processor: Processor): ComponentPlan {
       ...releaseVariables(request),
       ...(options.ignoreUnclaimedState && { [IGNORE_UNCLAIMED_VARIABLE]: 'true' }),
     },
-    placement: hasStandby ? podPlacement(request, 2) : [],
+    placement: hasStandby ? memberPlacement(request.guarantees, request.site, 2) : [],
   };
 }
 
@@ -432,7 +431,10 @@ function workerComponent(processor: Processor, division: MemoryDivision): Compon
       IMAGE_FILE: `${LEADERS_PATH}/${IMAGE_FILE}`,
       ...(volume && { RESOURCE_ID: 'true' }),
     },
-    placement: podPlacement(request, work.workers).map((place) => ({ ...place, required: false })),
+    placement: memberPlacement(request.guarantees, request.site, work.workers).map((place) => ({
+      ...place,
+      required: false,
+    })),
     update: { strategy: volume ? UpdateStrategy.ROLLING_UPDATE : UpdateStrategy.RECREATE },
   };
 }
@@ -569,18 +571,6 @@ function resolveCpu(
     cpuMillis: requestedCpuMillis(request, defaultMillis),
     cpuLimitMillis,
   };
-}
-
-/** Returns the limits of pods per node and zone: hard limits if `survives` needs them, otherwise soft limits. */
-function podPlacement({ guarantees, site }: StreamRequest, replicas: number): PlacementPlan[] {
-  if (replicas === 1) return [];
-  const zones = site.zones.length;
-  return [
-    { domain: Domain.HOST, maxPods: 1, required: guarantees.survives !== Failure.NONE },
-    ...(zones > 1
-      ? [{ domain: Domain.ZONE, maxPods: Math.ceil(replicas / zones), required: guarantees.survives === Failure.ZONE }]
-      : []),
-  ];
 }
 
 /**

@@ -3,7 +3,7 @@ import { INetworkPolicyPeer, Namespaces, Pods } from 'cdk8s-plus-27';
 import { GrantedFolder, GrantedValue, Grantee, GranteeContainer } from './grantee';
 import { changePodTemplates } from './pod-templates';
 import type * as k8s from '../../core/manifests/k8s';
-import { PodTemplate, podTemplatesIn } from '../../core/manifests/pod-specs';
+import { containersOfPod, PodTemplate, podTemplatesIn } from '../../core/manifests/pod-specs';
 import { asMap, asItems } from '../../core/manifests/value';
 import { noteGrantedNames } from '../../core/manifests/write/authors';
 import { chartNamespace } from '../../core/props/construct';
@@ -61,7 +61,7 @@ export class ManifestGrantee implements Grantee {
 
   private addGrants(pod: k8s.PodTemplateSpec, containers: ManifestContainer[]): void {
     pod.metadata = { ...pod.metadata, labels: { ...pod.metadata?.labels, ...this.podLabels } };
-    for (const containerSpec of [...asItems(pod.spec.initContainers), ...asItems(pod.spec.containers)]) {
+    for (const containerSpec of containersOfPod(pod.spec)) {
       containers.find(({ name }) => name === containerSpec.name)?.addGrants(containerSpec);
     }
     const folders = new Map(

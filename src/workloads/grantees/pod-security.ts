@@ -5,7 +5,8 @@ import { isPlusWorkload } from './plus-grantee';
 import { changePodTemplates } from './pod-templates';
 import { refuse } from '../../core/guarantees/message';
 import type * as k8s from '../../core/manifests/k8s';
-import { asItems, sortedKeys } from '../../core/manifests/value';
+import { containersOfPod } from '../../core/manifests/pod-specs';
+import { sortedKeys } from '../../core/manifests/value';
 import { PlannedWorkload } from '../../render/planned-workload';
 
 /**
@@ -69,7 +70,7 @@ function restrictPod(object: ApiObject, pod: k8s.PodSpec): void {
     runAsNonRoot: true,
     seccompProfile: podContext.seccompProfile ?? { type: 'RuntimeDefault' },
   });
-  for (const container of [...asItems(pod.initContainers), ...asItems(pod.containers)]) {
+  for (const container of containersOfPod(pod)) {
     const context = container.securityContext ?? {};
     checkSecurityContext(object, `the container ${container.name}`, context);
     container.securityContext = withSortedKeys({

@@ -5,7 +5,7 @@ import { Risk } from '../../core/guarantees/risk';
 import { addValidation } from '../../core/guarantees/validation';
 import type * as k8s from '../../core/manifests/k8s';
 import { groupByKeys, memoize } from '../../core/manifests/lookups';
-import { asItems } from '../../core/manifests/value';
+import { containersOfPod } from '../../core/manifests/pod-specs';
 import { oncePerSynthesis } from '../../core/manifests/write/single-validation';
 import { ObjectStoreKind } from '../../core/plan';
 import { Grantee } from '../grantees/grantee';
@@ -65,7 +65,7 @@ function isGranted(container: string, cloud: ObjectStoreKind, grants: IdentityGr
 }
 
 function skipUngrantedContainers(pod: k8s.PodTemplateSpec, grants: IdentityGrant[]): void {
-  const names = [...asItems(pod.spec.initContainers), ...asItems(pod.spec.containers)].map(({ name }) => name);
+  const names = containersOfPod(pod.spec).map(({ name }) => name);
   for (const cloud of new Set(grants.map(({ kind }) => kind))) {
     const annotation = SKIP_ANNOTATIONS[cloud];
     const ungranted = names.filter((name) => !isGranted(name, cloud, grants));

@@ -3,9 +3,9 @@ import { dirname, relative, resolve, sep } from 'path';
 import { stringifyJson } from '../../../core/manifests/json-text';
 import { formatObjectName } from '../../../core/manifests/kube-object';
 import { throwUsageError } from '../../../core/manifests/read/usage-error';
-import { isMap, isDeepEqual } from '../../../core/manifests/value';
+import { Fields, isDeepEqual } from '../../../core/manifests/value';
 import { canonicalValue } from '../../../support/settings/comparisons';
-import { readAcceptedFile } from '../../command/accepted-file';
+import { checkEntryKeys, readAcceptedFile } from '../../command/accepted-file';
 import { misspellingHint } from '../../command/misspelling';
 import { ChangeFinding } from '../compare';
 import { CHANGE_RULES } from '../rules';
@@ -41,26 +41,8 @@ export function readAcceptedFindings(folder: string, explicitFile?: string): Acc
   });
 }
 
-function checkAcceptance(entry: unknown, place: string): Acceptance {
-  if (!isMap(entry)) {
-    return throwUsageError(
-      place,
-      'accepted finding',
-      stringifyJson(entry),
-      `a map with ${REQUIRED_KEYS.join(', ')}`,
-      'write "object: " before the object',
-    );
-  }
-  const unknown = Object.keys(entry).find((key) => !ALLOWED_KEYS.includes(key));
-  if (unknown !== undefined) {
-    throwUsageError(
-      place,
-      'accepted finding',
-      `the key ${unknown}`,
-      ALLOWED_KEYS.join(', '),
-      misspellingHint(unknown, ALLOWED_KEYS) ?? 'correct or remove it',
-    );
-  }
+function checkAcceptance(entry: Fields, place: string): Acceptance {
+  checkEntryKeys(entry, place, ALLOWED_KEYS);
   for (const key of [...REQUIRED_KEYS, ...['field', 'folder'].filter((optional) => Object.hasOwn(entry, optional))]) {
     if (typeof entry[key] !== 'string' || entry[key].trim() === '') {
       throwUsageError(

@@ -1,6 +1,7 @@
 import { ChangeJudgement, ChangeRule } from './rule-definition';
 import { SUPPORTED_SYSTEMS } from '../../../catalogue/systems';
 import { KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
+import { containersOfPod } from '../../../core/manifests/pod-specs';
 import { at, asMaps } from '../../../core/manifests/value';
 import { claimTemplatesOf } from '../../../support/model/read/workload';
 import { differencesUnder } from '../diff/change';
@@ -55,9 +56,7 @@ function judgeIdInConfig(source: KubeObject, fields: Difference[], diff: Manifes
 function idKeys(workload: KubeObject, source: KubeObject): unknown[] {
   const prefix = source.kind === 'Secret' ? 'secret' : 'configMap';
   const isSource = (reference: unknown) => at(reference, 'name') === objectNameOf(source).name;
-  const containers = ['containers', 'initContainers'].flatMap((list) =>
-    asMaps(at(findPodTemplate(workload), 'spec', list)),
-  );
+  const containers = containersOfPod(findPodTemplate(workload)?.spec);
   return containers.flatMap(({ env, envFrom }) => [
     ...asMaps(env)
       .filter(({ name }) => CLUSTER_ID_VARIABLES.includes(name))

@@ -23,19 +23,8 @@ export function changeHintAnnotation({ update }: ComponentPlan): Record<string, 
   return update.asks === undefined ? {} : { [CHANGE_HINT_ANNOTATION]: update.asks };
 }
 
-/** Returns the annotation that lists the ConfigMaps that a component's pods wait for and that a task creates. */
-export function waitsForAnnotation({ configMaps = [] }: ComponentPlan): Record<string, string> {
-  return nameListAnnotation(
-    WAITS_FOR_ANNOTATION,
-    configMaps.filter(({ createdByTask }) => createdByTask).map(({ configMapName }) => configMapName),
-  );
-}
-
 /** Returns the annotation for a task's Job that lists the ConfigMaps that it creates. */
 export function createdConfigMapsAnnotation({ createdConfigMaps = [] }: TaskPlan): Record<string, string> {
-  return nameListAnnotation(CREATED_CONFIG_MAPS_ANNOTATION, createdConfigMaps);
-}
-
-function nameListAnnotation(annotation: string, names: string[]): Record<string, string> {
-  return names.length > 0 ? { [annotation]: [...names].sort().join(' ') } : {};
+  const names = [...createdConfigMaps].sort().join(' ');
+  return names ? { [CREATED_CONFIG_MAPS_ANNOTATION]: names } : {};
 }

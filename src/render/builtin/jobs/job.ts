@@ -5,7 +5,7 @@ import type * as k8s from '../../../core/manifests/k8s';
 import { ComponentPlan, SuccessPolicy, JobPlan, WorkloadPlan } from '../../../core/plan';
 import { queueLabels } from '../../queue-labels';
 import { riskAnnotations } from '../annotations/accepted-risks';
-import { changeHintAnnotation, waitsForAnnotation } from '../annotations/change-hints';
+import { changeHintAnnotation } from '../annotations/change-hints';
 import { objectMetadata } from '../manifest';
 import { podOwnerName, partName } from '../names';
 import { podTemplate } from '../pods/pod';
@@ -97,7 +97,6 @@ export function componentJob(path: string, plan: WorkloadPlan, component: Compon
   const annotations = {
     ...riskAnnotations(plan),
     ...changeHintAnnotation(component),
-    ...waitsForAnnotation(component),
   };
   const jobMetadata = objectMetadata(plan, podOwnerName(plan, component), component.name, annotations);
   const failureSpec = failureFields(component);

@@ -1,9 +1,11 @@
+import { ControllerProfile } from './abilities';
 import { Training } from './resolve-training';
 import { refuse } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
 import { ComponentPlan, RolePlan, WorkloadPlan } from '../../../core/plan';
 import { admittedVolumeBytes } from '../../../core/platform/limits';
 import { referencedNames } from '../../../core/props/variable-references';
+import { riskAnnotations } from '../../../render/builtin/annotations/accepted-risks';
 import { initStepRoles } from '../../../render/builtin/init-containers/init-step';
 import { workingFilesConfigMaps } from '../../../render/builtin/init-containers/working-files';
 import { rankVariableNames } from '../../../render/builtin/jobs/ranks';
@@ -13,13 +15,14 @@ import {
   waitsForPods,
   needsRunScript,
 } from '../../../render/builtin/jobs/run-script';
-import { Manifest } from '../../../render/builtin/manifest';
+import { Manifest, objectMetadata } from '../../../render/builtin/manifest';
 import { monitoringObjects } from '../../../render/builtin/monitoring/monitoring';
 import { shortenNameRemedy } from '../../../render/builtin/names';
 import { networkPolicy } from '../../../render/builtin/networking/network-policy';
 import { podTemplate, renderCommand } from '../../../render/builtin/pods/pod';
 import { componentServiceAccounts } from '../../../render/builtin/rbac/service-account';
 import { sharedClaims } from '../../../render/builtin/volumes/persistent-volume-claim';
+import { queueLabels } from '../../../render/queue-labels';
 
 /** The requirements of a controller for its pods. */
 interface RoleTemplateOptions {
@@ -172,22 +175,29 @@ export function supportingObjects(plan: WorkloadPlan, { component }: Training): 
 const MAX_NAME_LENGTH = 63;
 
 /**
- * Refuses a job from whose name the controller would derive a pod or Service name that is too long. `longestNameFor`
- * returns the longest such name for a plan's name.
+ * Refuses a job if the names of its pods would be too long. `suffixOf` returns what the controller appends to the job's name
+ * for the last pod of a role.
  */
-export function checkDerivedNameLength(
+export function checkPodNames(
   path: string,
   plan: WorkloadPlan,
-  what: string,
-  longestNameFor: (name: string) => string,
+  { ranks }: Training,
+  suffixOf = ({ name, replicas }: RolePlan) => `${name}-${replicas - 1}`,
 ): void {
-  const longest = longestNameFor(plan.name);
+  const role = ranks.roles.reduce((a, b) => (b.name.length > a.name.length ? b : a));
+  const longest = `${plan.name}-${suffixOf(role)}`;
   if (longest.length <= MAX_NAME_LENGTH) return;
   refuse({
     path,
     what: 'name',
-    got: `the ${what} ${longest} with ${longest.length} characters`,
+    got: `the pod ${longest} with ${longest.length} characters`,
     expected: `at most ${MAX_NAME_LENGTH}`,
     change: shortenNameRemedy(plan, longest.length - MAX_NAME_LENGTH),
   });
+}
+
+/** Returns the metadata of a controller's job, with the labels of its queue. */
+export function jobMetadata(path: string, plan: WorkloadPlan, { queueKind }: ControllerProfile): k8s.ObjectMeta {
+  const metadata = objectMetadata(plan, plan.name, plan.components[0].name, riskAnnotations(plan));
+  return { ...metadata, labels: { ...queueLabels(path, plan, queueKind), ...metadata.labels } };
 }

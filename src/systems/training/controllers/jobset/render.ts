@@ -1,13 +1,11 @@
 import type * as k8s from '../../../../core/manifests/k8s';
 import { SuccessPolicy, RolePlan, WorkloadPlan } from '../../../../core/plan';
-import { riskAnnotations } from '../../../../render/builtin/annotations/accepted-risks';
 import { componentFailureRules, failurePolicy } from '../../../../render/builtin/jobs/job';
-import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
+import { Manifest } from '../../../../render/builtin/manifest';
 import { checkExitCodes } from '../../../../render/builtin/plan-check';
 import { withFlavors } from '../../../../render/queue-flavors';
-import { queueLabels } from '../../../../render/queue-labels';
 import { JOB_SET } from '../abilities';
-import { supportingObjects, checkDerivedNameLength, rolePodTemplate, roleEnvironment } from '../pods';
+import { checkPodNames, jobMetadata, roleEnvironment, rolePodTemplate, supportingObjects } from '../pods';
 import { Training, resolveTraining } from '../resolve-training';
 
 /**
@@ -99,22 +97,20 @@ export function jobSetSpec(
 }
 
 /** Checks the longest name of a pod: with its index, and the suffix that Kubernetes adds. */
-export function checkJobSetNames(path: string, plan: WorkloadPlan, { ranks }: Training): void {
-  const longest = ranks.roles.reduce((a, b) => (b.name.length > a.name.length ? b : a));
-  checkDerivedNameLength(path, plan, 'pod', (jobName) => `${jobName}-${longest.name}-0-${longest.replicas - 1}-abcde`);
+export function checkJobSetNames(path: string, plan: WorkloadPlan, training: Training): void {
+  checkPodNames(path, plan, training, ({ name, replicas }) => `${name}-0-${replicas - 1}-abcde`);
 }
 
 /** Renders a JobSet: jobset.x-k8s.io/v1alpha2, at the tag v0.12.0 of https://github.com/kubernetes-sigs/jobset. */
 export function jobSet(path: string, plan: WorkloadPlan, operatorName: string): Manifest[] {
   const training = resolveTraining(path, JOB_SET, operatorName, plan);
   checkJobSetNames(path, plan, training);
-  const baseMetadata = objectMetadata(plan, plan.name, training.component.name, riskAnnotations(plan));
   return [
     ...supportingObjects(plan, training),
     withFlavors(path, plan, {
       apiVersion: 'jobset.x-k8s.io/v1alpha2',
       kind: 'JobSet',
-      metadata: { ...baseMetadata, labels: { ...queueLabels(path, plan, JOB_SET.queueKind), ...baseMetadata.labels } },
+      metadata: jobMetadata(path, plan, JOB_SET),
       spec: { ...jobSetSpec(path, plan, training), suspend: training.component.job?.suspended || undefined },
     }),
   ];

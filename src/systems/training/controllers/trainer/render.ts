@@ -1,11 +1,9 @@
 import { WorkloadPlan } from '../../../../core/plan';
-import { riskAnnotations } from '../../../../render/builtin/annotations/accepted-risks';
 import { contentHash } from '../../../../render/builtin/content-hash';
 import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
-import { queueLabels } from '../../../../render/queue-labels';
 import { TRAIN_JOB } from '../abilities';
 import { checkJobSetNames, jobSetSpec } from '../jobset/render';
-import { supportingObjects } from '../pods';
+import { jobMetadata, supportingObjects } from '../pods';
 import { resolveTraining } from '../resolve-training';
 
 const API_VERSION = 'trainer.kubeflow.org/v1alpha1';
@@ -52,10 +50,7 @@ export function trainJob(path: string, plan: WorkloadPlan, operatorName: string)
     {
       apiVersion: API_VERSION,
       kind: 'TrainJob',
-      metadata: {
-        ...objectMetadata(plan, plan.name, componentName, riskAnnotations(plan)),
-        labels: { ...queueLabels(path, plan, TRAIN_JOB.queueKind), ...baseMetadata!.labels },
-      },
+      metadata: jobMetadata(path, plan, TRAIN_JOB),
       spec: {
         activeDeadlineSeconds: job?.activeDeadlineSeconds,
         runtimeRef: { apiGroup: 'trainer.kubeflow.org', kind: 'TrainingRuntime', name: runtime },

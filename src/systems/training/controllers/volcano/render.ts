@@ -1,11 +1,9 @@
 import type * as k8s from '../../../../core/manifests/k8s';
 import { SuccessPolicy, RolePlan, WorkloadPlan } from '../../../../core/plan';
 import { VOLCANO_SCHEDULER } from '../../../../operators/queues';
-import { riskAnnotations } from '../../../../render/builtin/annotations/accepted-risks';
-import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
-import { queueLabels } from '../../../../render/queue-labels';
+import { Manifest } from '../../../../render/builtin/manifest';
 import { VOLCANO_JOB } from '../abilities';
-import { supportingObjects, checkDerivedNameLength, rolePodTemplate, roleEnvironment } from '../pods';
+import { checkPodNames, jobMetadata, roleEnvironment, rolePodTemplate, supportingObjects } from '../pods';
 import { Training, resolveTraining } from '../resolve-training';
 
 /**
@@ -29,18 +27,13 @@ function podHostName(plan: WorkloadPlan, { name }: RolePlan, index: number): str
 export function volcanoJob(path: string, plan: WorkloadPlan, operatorName: string): Manifest[] {
   const training = resolveTraining(path, VOLCANO_JOB, operatorName, plan);
   const { component, ranks } = training;
-  const longest = ranks.roles.reduce((a, b) => (b.name.length > a.name.length ? b : a));
-  checkDerivedNameLength(path, plan, 'pod', (jobName) => `${jobName}-${longest.name}-${longest.replicas - 1}`);
-  const baseMetadata = objectMetadata(plan, plan.name, component.name, riskAnnotations(plan));
+  checkPodNames(path, plan, training);
   return [
     ...supportingObjects(plan, training),
     {
       apiVersion: 'batch.volcano.sh/v1alpha1',
       kind: 'Job',
-      metadata: {
-        ...baseMetadata,
-        labels: { ...queueLabels(path, plan, VOLCANO_JOB.queueKind), ...baseMetadata.labels },
-      },
+      metadata: jobMetadata(path, plan, VOLCANO_JOB),
       spec: {
         // Volcano counts a restart first, and then fails the job if the count has reached the limit: running.go and
         // restarting.go in pkg/controllers/job/state.

@@ -1,11 +1,9 @@
 import { runPolicy, withDeadline } from './run-policy';
 import { WorkloadPlan } from '../../../../../core/plan';
-import { riskAnnotations } from '../../../../../render/builtin/annotations/accepted-risks';
-import { Manifest, objectMetadata } from '../../../../../render/builtin/manifest';
+import { Manifest } from '../../../../../render/builtin/manifest';
 import { withFlavors } from '../../../../../render/queue-flavors';
-import { queueLabels } from '../../../../../render/queue-labels';
 import { PYTORCH_JOB } from '../../abilities';
-import { supportingObjects, checkDerivedNameLength, rolePodTemplate, roleEnvironment } from '../../pods';
+import { checkPodNames, jobMetadata, roleEnvironment, rolePodTemplate, supportingObjects } from '../../pods';
 import { resolveTraining } from '../../resolve-training';
 
 /**
@@ -29,7 +27,7 @@ export function pyTorchJob(
   const { component, ranks } = training;
   const { elastic, processes = 1 } = ranks;
   const [role] = ranks.roles;
-  checkDerivedNameLength(path, plan, 'pod', (jobName) => `${jobName}-worker-${component.replicas - 1}`);
+  checkPodNames(path, plan, training, () => `worker-${component.replicas - 1}`);
   const environment = roleEnvironment(
     training,
     role,
@@ -48,16 +46,12 @@ export function pyTorchJob(
   );
   const replicaSpec = (replicas: number) => ({ replicas, restartPolicy: 'OnFailure', template });
   const workers = elastic ? component.replicas : component.replicas - 1;
-  const baseMetadata = objectMetadata(plan, plan.name, component.name, riskAnnotations(plan));
   return [
     ...supportingObjects(plan, training),
     withFlavors(path, plan, {
       apiVersion: 'kubeflow.org/v1',
       kind: 'PyTorchJob',
-      metadata: {
-        ...baseMetadata,
-        labels: { ...queueLabels(path, plan, PYTORCH_JOB.queueKind), ...baseMetadata!.labels },
-      },
+      metadata: jobMetadata(path, plan, PYTORCH_JOB),
       spec: {
         elasticPolicy: elastic && {
           maxReplicas: elastic.maxReplicas,

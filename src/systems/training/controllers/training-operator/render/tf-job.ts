@@ -1,12 +1,10 @@
 import { runPolicy, withDeadline } from './run-policy';
 import { refuse } from '../../../../../core/guarantees/message';
 import { SuccessPolicy, RolePlan, WorkloadPlan } from '../../../../../core/plan';
-import { riskAnnotations } from '../../../../../render/builtin/annotations/accepted-risks';
-import { Manifest, objectMetadata } from '../../../../../render/builtin/manifest';
+import { Manifest } from '../../../../../render/builtin/manifest';
 import { withFlavors } from '../../../../../render/queue-flavors';
-import { queueLabels } from '../../../../../render/queue-labels';
 import { TF_JOB } from '../../abilities';
-import { supportingObjects, checkDerivedNameLength, rolePodTemplate } from '../../pods';
+import { checkPodNames, jobMetadata, rolePodTemplate, supportingObjects } from '../../pods';
 import { Training, resolveTraining } from '../../resolve-training';
 
 /** The roles in TFJob's notation. The operator sets TF_CONFIG, so the library does not. */
@@ -21,16 +19,14 @@ const REPLICA_TYPE_BY_ROLE: Readonly<Record<string, string>> = {
 export function tfJob(path: string, plan: WorkloadPlan, operatorName: string, gangScheduling: boolean): Manifest[] {
   const training = resolveTraining(path, TF_JOB, operatorName, plan);
   const { component, ranks } = training;
-  const longest = ranks.roles.reduce((a, b) => (b.name.length > a.name.length ? b : a));
-  checkDerivedNameLength(path, plan, 'pod', (jobName) => `${jobName}-${longest.name}-${longest.replicas - 1}`);
+  checkPodNames(path, plan, training);
   const endsWithChief = component.job?.successPolicy === SuccessPolicy.FIRST;
-  const baseMetadata = objectMetadata(plan, plan.name, component.name, riskAnnotations(plan));
   return [
     ...supportingObjects(plan, training),
     withFlavors(path, plan, {
       apiVersion: 'kubeflow.org/v1',
       kind: 'TFJob',
-      metadata: { ...baseMetadata, labels: { ...queueLabels(path, plan, TF_JOB.queueKind), ...baseMetadata.labels } },
+      metadata: jobMetadata(path, plan, TF_JOB),
       spec: {
         runPolicy: runPolicy(path, plan, training, gangScheduling),
         successPolicy: endsWithChief ? undefined : 'AllWorkers',
