@@ -3,6 +3,7 @@ import { Construct, IConstruct } from 'constructs';
 import { admissionWarnings, withPlatformMinCpu } from './admission';
 import { BUILTIN_RENDERER } from './builtin/builtin-renderer';
 import { volumeOwnerWarnings } from './builtin/init-containers/volume-check';
+import { checkWorkloadName } from './builtin/names';
 import { checkNeighbours, registerDataSystem } from './neighbours';
 import { withPodOptions } from './pod-options';
 import { Renderer, Rendering } from './renderer';
@@ -72,6 +73,7 @@ export class PlannedWorkload {
     private readonly declaration: Declaration = fixedDeclaration(declared),
   ) {
     const base = (this.basePlan = this.withPlatformAndPods(declared));
+    checkWorkloadName(scope.node.path, naming.prop.split(' ')[0], base);
     this.rendering = renderer.render(scope, base);
     addUniqueNameValidation(scope, naming);
     secretRegister(scope).addLate(() => this.createdSecrets());

@@ -70,10 +70,10 @@ export class BuiltinWorkload implements Rendering {
     }
     for (const component of plan.components) this.addComponent(withLaunchedPods(this.path, plan, component));
     for (const pdb of plan.pdbs) this.add(podDisruptionBudget(plan, pdb));
-    this.addAll(scaleInGuard(this.path, plan));
+    this.addAll(scaleInGuard(plan));
     this.addAll(drainGuard(plan));
-    this.addAll(rolloutGuard(this.path, plan));
-    this.addAll(withUniqueSelectors(this.path, plan, [...clientServices(plan), ...exposedServices(this.path, plan)]));
+    this.addAll(rolloutGuard(plan));
+    this.addAll(withUniqueSelectors(this.path, plan, [...clientServices(plan), ...exposedServices(plan)]));
     this.addAll(monitoringObjects(plan));
     for (const task of plan.tasks) this.addTask(task.name, () => task);
     addVolumeMountValidation(scope, () => [...this.ownedPods(), ...this.launchedPods()]);

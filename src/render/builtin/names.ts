@@ -1,6 +1,7 @@
 import { refuse } from '../../core/guarantees/message';
 import type * as k8s from '../../core/manifests/k8s';
 import { ComponentKind, ComponentPlan, EndpointPlan, EndpointRole, SitePlan, WorkloadPlan } from '../../core/plan';
+import { suggestValidSpelling } from '../../core/props/hint-code';
 
 /** The label with the system's name. */
 export const NAME_LABEL = 'app.kubernetes.io/name';
@@ -201,10 +202,17 @@ export function shortenNameRemedy(plan: WorkloadPlan, excessLength: number): str
   return `shorten "${name}" to ${maxLength} characters or fewer${run}, such as "${name.slice(0, maxLength).replace(/-+$/, '')}"`;
 }
 
-/** Checks the workload's own name, which is also the name of a Service. */
-export function checkWorkloadName(path: string, plan: WorkloadPlan): void {
-  checkNameSyntax(path, 'name', nameWithoutRun(plan), SERVICE_NAME, 'a letter');
-  checkNameSyntax(path, 'name', plan.name, SERVICE_NAME, 'a letter');
+/** Checks the name in a construct's `prop`, which is also the name of a Service. */
+export function checkWorkloadName(path: string, prop: string, plan: WorkloadPlan): void {
+  const name = nameWithoutRun(plan);
+  if (SERVICE_NAME.test(name)) return;
+  refuse({
+    path,
+    what: prop,
+    got: `'${name}'`,
+    expected: 'lower case letters, digits and hyphens, beginning with a letter and ending with a letter or a digit',
+    change: `write ${prop}: ${suggestValidSpelling(name, SERVICE_NAME, 'orders', name.replace(/^[^a-z]+/i, ''))}`,
+  });
 }
 
 function checkJobNames(path: string, plan: WorkloadPlan, component: ComponentPlan): void {
@@ -224,7 +232,7 @@ function checkJobNames(path: string, plan: WorkloadPlan, component: ComponentPla
 
 /** Checks all names that follow from the plan. */
 export function checkPlanNames(path: string, plan: WorkloadPlan): void {
-  checkWorkloadName(path, plan);
+  checkNameSyntax(path, 'name', plan.name, SERVICE_NAME, 'a letter');
   checkNameSyntax(path, 'namespace', plan.namespaceName, DNS_LABEL, 'a letter or a digit');
   if (plan.namespaceName.length > MAX_LABEL_LENGTH) {
     refuse({

@@ -1,7 +1,9 @@
+import { ADMISSION_API } from './admission-policies/admission-policy';
 import { sortedJson } from './content-hash';
 import { componentFailureRules } from './jobs/job';
 import { sweepVariables, MINOR_WITH_LIMIT_PER_INDEX } from './jobs/sweep';
 import { checkPlanNames } from './names';
+import { checkExposures } from './networking/exposed-service';
 import { durableVolumes } from './volumes/volumes';
 import { refuse } from '../../core/guarantees/message';
 import { ComponentPlan, ExposureType, WorkloadPlan, SuccessPolicy } from '../../core/plan';
@@ -30,6 +32,37 @@ export function checkBuiltinPlan(path: string, plan: WorkloadPlan): void {
     checkWholeNumber(path, `replicas of ${component.name}`, component.replicas, 1);
     checkKubernetesVersion(path, plan, component);
     for (const check of COMPONENT_CHECKS) check(path, component);
+  }
+  checkGuards(path, plan);
+  checkExposures(path, plan);
+}
+
+/** ValidatingAdmissionPolicy is in admissionregistration.k8s.io/v1 since Kubernetes 1.30. */
+const MINOR_WITH_ADMISSION_POLICIES = 30;
+
+/** The guards, each with the alternative without it. */
+const GUARDS = [
+  { field: 'drainsFirst', what: 'scale-in', otherwise: 'remove guards.scaleIn, and run cdk8s-data check' },
+  {
+    field: 'guardedRollout',
+    what: 'rollouts',
+    otherwise: 'remove guards.rollout, and apply changes only while all pods are Ready',
+  },
+] as const;
+
+function checkGuards(path: string, { site, components }: WorkloadPlan): void {
+  if (hasKubernetes(site, MINOR_WITH_ADMISSION_POLICIES)) return;
+  const { got, change } = describeVersionGap(site.kubernetesMinor);
+  for (const { field, what, otherwise } of GUARDS) {
+    const guarded = components.filter((component) => component[field]).map(({ name }) => name);
+    if (guarded.length === 0) continue;
+    refuse({
+      path,
+      what: `guard of ${what} of ${guarded.join(' and ')}`,
+      got,
+      expected: `1.${MINOR_WITH_ADMISSION_POLICIES} or later, which has ValidatingAdmissionPolicy in ${ADMISSION_API}`,
+      change: `${change}, or ${otherwise}`,
+    });
   }
 }
 

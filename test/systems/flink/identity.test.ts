@@ -44,7 +44,7 @@ describe('the identity of a stream processor on Flink never changes', () => {
 
   test('the ID of a run never equals the name of another processor', () => {
     const dotted = () => synth({ processorName: 'fraud.r8' });
-    expect(dotted).toThrow('name: got "fraud.r8", expected lower case letters, digits and hyphens');
+    expect(dotted).toThrow("processorName: got 'fraud.r8', expected lower case letters, digits and hyphens");
     // Flink derives the name of a ConfigMap and a label value from it.
     const { 'kubernetes.cluster-id': id } = configuration(next.find, 'fraud-worker');
     expect(`${id}-cluster-config-map`).toMatch(/^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/);

@@ -101,8 +101,12 @@ describe('mistakes that the constructor or the called method refuses', () => {
       () => declare({ metadataVersion: '4.03' }),
       "metadataVersion: got '4.03', expected major.minor",
     ],
-    ['a name with capital letters', () => declare({}, { id: 'Events' }), 'got "Events", expected lower case letters'],
-    ['a name that begins with a digit', () => declare({}, { id: '1events' }), 'got "1events"'],
+    [
+      'a name with capital letters',
+      () => declare({}, { id: 'Events' }),
+      "clusterName: got 'Events', expected lower case letters",
+    ],
+    ['a name that begins with a digit', () => declare({}, { id: '1events' }), "fix: clusterName: 'events'"],
     ['a name that is too long for its StatefulSet', () => declare({}, { id: 'e'.repeat(50) }), 'expected at most 52'],
     [
       'a memory limit that is too small for the JVM',

@@ -220,7 +220,7 @@ describe('a declaration is refused with', () => {
       () => declare({ processorName: 'f'.repeat(50) }),
       `shop/fraud: processorName: got '${'f'.repeat(50)}' with 50 characters, expected at most 41`,
     ],
-    ['a name with capitals', () => declare({}, {}, 'Fraud'), 'got "Fraud", expected lower case letters'],
+    ['a name with capitals', () => declare({}, {}, 'Fraud'), "processorName: got 'Fraud', expected lower case letters"],
   ])('%s', (_, act, message) => expect(complaint(act)).toContain(message));
 });
 

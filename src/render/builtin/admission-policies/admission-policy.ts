@@ -1,7 +1,5 @@
-import { refuse } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
-import { ComponentPlan, WorkloadPlan } from '../../../core/plan';
-import { describeVersionGap, hasKubernetes } from '../../../core/platform/kubernetes-version';
+import { WorkloadPlan } from '../../../core/plan';
 import { DRAINING_ANNOTATION } from '../annotations/member-state';
 
 /*
@@ -12,9 +10,6 @@ import { DRAINING_ANNOTATION } from '../annotations/member-state';
 export const ADMISSION_API = 'admissionregistration.k8s.io/v1';
 
 export type PolicyOrBinding = k8s.ValidatingAdmissionPolicy | k8s.ValidatingAdmissionPolicyBinding;
-
-/** ValidatingAdmissionPolicy is in admissionregistration.k8s.io/v1 since Kubernetes 1.30. */
-const MINOR_WITH_ADMISSION_POLICIES = 30;
 
 /** CEL: the first ordinal of a StatefulSet. */
 export function celFirstOrdinal(object: string): string {
@@ -48,29 +43,4 @@ export function workloadNamespaceSelector(plan: WorkloadPlan): k8s.LabelSelector
 /** CEL variables. An expression can use the variables before it. */
 export function celVariables(expressions: Record<string, string>): k8s.Variable[] {
   return Object.entries(expressions).map(([name, expression]) => ({ name, expression }));
-}
-
-/** A guard in messages: what it guards, the prop that enables it, and the alternative without it. */
-interface GuardDescription {
-  readonly what: string;
-  readonly prop: string;
-  readonly alternative: string;
-}
-
-/** @throws if the platform's Kubernetes version has no admission policies */
-export function checkPolicyVersion(
-  path: string,
-  { site }: WorkloadPlan,
-  guarded: ComponentPlan[],
-  guard: GuardDescription,
-): void {
-  if (hasKubernetes(site, MINOR_WITH_ADMISSION_POLICIES)) return;
-  const { got, change } = describeVersionGap(site.kubernetesMinor);
-  refuse({
-    path,
-    what: `guard of ${guard.what} of ${guarded.map(({ name }) => name).join(' and ')}`,
-    got,
-    expected: `1.${MINOR_WITH_ADMISSION_POLICIES} or later, which has ValidatingAdmissionPolicy in ${ADMISSION_API}`,
-    change: `${change}, or remove ${guard.prop}, and ${guard.alternative}`,
-  });
 }

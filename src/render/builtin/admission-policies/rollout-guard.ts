@@ -1,6 +1,5 @@
 import {
   ADMISSION_API,
-  checkPolicyVersion,
   celReplicas,
   celFirstOrdinal,
   workloadNamespaceSelector,
@@ -46,14 +45,9 @@ const VALIDATIONS: k8s.Validation[] = [
 ];
 
 /** Renders one policy and a binding for each StatefulSet, if components have guardedRollout. */
-export function rolloutGuard(path: string, plan: WorkloadPlan): PolicyOrBinding[] {
+export function rolloutGuard(plan: WorkloadPlan): PolicyOrBinding[] {
   const guarded = plan.components.filter((component) => component.guardedRollout);
   if (guarded.length === 0) return [];
-  checkPolicyVersion(path, plan, guarded, {
-    what: 'rollouts',
-    prop: 'guards.rollout',
-    alternative: 'apply changes only while all pods are Ready',
-  });
   const name = rolloutGuardName(plan);
   return [
     {

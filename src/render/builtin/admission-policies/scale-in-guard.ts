@@ -1,5 +1,4 @@
 import {
-  checkPolicyVersion,
   celReplicas,
   celFirstOrdinal,
   celDrainingOrdinals,
@@ -7,12 +6,12 @@ import {
   celVariables,
   PolicyOrBinding,
 } from './admission-policy';
-import { scaleInGuardName } from '../names';
 import { recordGuard } from './record-guard';
 import { statefulSetUpdatePolicy } from './update-policy';
 import type * as k8s from '../../../core/manifests/k8s';
 import { WorkloadPlan } from '../../../core/plan';
 import { DRAINING_ANNOTATION } from '../annotations/member-state';
+import { scaleInGuardName } from '../names';
 
 /*
  * With this policy the API server refuses to remove members that were not declared as draining before. It applies to
@@ -60,14 +59,9 @@ const validations = (steps = DEFAULT_SCALE_IN_STEPS): k8s.Validation[] => [
 ];
 
 /** Renders the policy and its binding for all components with drainsFirst. */
-export function scaleInGuard(path: string, plan: WorkloadPlan): PolicyOrBinding[] {
+export function scaleInGuard(plan: WorkloadPlan): PolicyOrBinding[] {
   const guarded = plan.components.filter((component) => component.drainsFirst);
   if (guarded.length === 0) return [];
-  checkPolicyVersion(path, plan, guarded, {
-    what: 'scale-in',
-    prop: 'guards.scaleIn',
-    alternative: 'run cdk8s-data check',
-  });
   const steps = guarded.find(({ memberRecord }) => memberRecord)?.memberRecord?.steps;
   const checks: k8s.ValidatingAdmissionPolicySpec = {
     validations: validations(steps),

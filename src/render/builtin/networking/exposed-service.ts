@@ -1,9 +1,9 @@
-import { objectMetadata } from '../manifest';
-import { endpointServiceName, memberEndpointName } from '../names';
 import { resolveEndpointTarget, endpointSelector, servicePort } from './service';
 import { refuse } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
-import { EndpointPlan, EndpointRole, ExposureType, ExposurePlan, WorkloadPlan } from '../../../core/plan';
+import { EndpointPlan, EndpointRole, ExposurePlan, ExposureType, SitePlan, WorkloadPlan } from '../../../core/plan';
+import { objectMetadata } from '../manifest';
+import { endpointServiceName, memberEndpointName } from '../names';
 
 /**
  * The annotations from which external-dns reads the host name. Versions up to 0.21 only read the first, and later ones
@@ -13,20 +13,19 @@ import { EndpointPlan, EndpointRole, ExposureType, ExposurePlan, WorkloadPlan } 
 const HOST_ANNOTATIONS = ['external-dns.alpha.kubernetes.io/hostname', 'external-dns.kubernetes.io/hostname'];
 
 /** Renders the Services for clients outside of the Kubernetes cluster. */
-export function exposedServices(path: string, plan: WorkloadPlan): k8s.Service[] {
+export function exposedServices(plan: WorkloadPlan): k8s.Service[] {
   return plan.endpoints.flatMap((endpoint) => {
     if (!endpoint.exposure) return [];
     const { component } = resolveEndpointTarget(plan, endpoint);
     return endpoint.role === EndpointRole.EACH
       ? Array.from({ length: component.replicas }, (_, ordinal) =>
-          exposedService(path, plan, endpoint, endpoint.exposure!, ordinal),
+          exposedService(plan, endpoint, endpoint.exposure!, ordinal),
         )
-      : [exposedService(path, plan, endpoint, endpoint.exposure)];
+      : [exposedService(plan, endpoint, endpoint.exposure)];
   });
 }
 
 function exposedService(
-  path: string,
   plan: WorkloadPlan,
   endpoint: EndpointPlan,
   exposure: ExposurePlan,
@@ -41,7 +40,7 @@ function exposedService(
   return {
     apiVersion: 'v1',
     kind: 'Service',
-    metadata: objectMetadata(plan, name, component.name, exposureAnnotations(path, plan, endpoint, exposure, ordinal)),
+    metadata: objectMetadata(plan, name, component.name, exposureAnnotations(plan.site, exposure, ordinal)),
     spec: {
       // A load balancer checks which nodes run the pod, so traffic needs no second hop and keeps the client's address.
       // Without a load balancer, all nodes must accept connections.
@@ -66,49 +65,45 @@ function exposedService(
   };
 }
 
-/** Merges the user's annotations with those for the platform and external-dns, which can't be overridden. */
-export function exposureAnnotations(
-  path: string,
-  plan: WorkloadPlan,
-  endpoint: EndpointPlan,
-  exposure: ExposurePlan,
-  ordinal?: number,
-): Record<string, string> {
+/** Merges the user's annotations with those for the platform and external-dns. */
+export function exposureAnnotations(site: SitePlan, exposure: ExposurePlan, ordinal?: number): Record<string, string> {
   const host = exposure.host.replace('{ordinal}', String(ordinal));
-  const derived: Record<string, string> = {
-    ...(exposure.type === ExposureType.LOAD_BALANCER && loadBalancerAnnotations(path, plan, endpoint, exposure)),
+  return {
+    ...exposure.annotations,
+    ...(exposure.type === ExposureType.LOAD_BALANCER && loadBalancerAnnotations(site, exposure)),
     ...(exposure.publishHost && Object.fromEntries(HOST_ANNOTATIONS.map((key) => [key, host]))),
   };
-  for (const [key, value] of Object.entries(exposure.annotations ?? {})) {
-    if (derived[key] !== undefined && derived[key] !== value) {
+}
+
+function loadBalancerAnnotations({ loadBalancers }: SitePlan, exposure: ExposurePlan): Record<string, string> {
+  const { internetAnnotations, internalAnnotations, internalRangeAnnotations } = loadBalancers!;
+  if (exposure.internet) return { ...internetAnnotations };
+  return { ...internalAnnotations, ...(exposure.sourceRanges && internalRangeAnnotations) };
+}
+
+/** Refuses a load balancer without a platform, and annotations of the user that contradict the derived ones. */
+export function checkExposures(path: string, { site, endpoints }: WorkloadPlan): void {
+  for (const { name, exposure } of endpoints) {
+    if (!exposure) continue;
+    if (exposure.type === ExposureType.LOAD_BALANCER && !site.loadBalancers) {
       refuse({
         path,
-        what: `annotation ${key} of endpoint ${endpoint.name}`,
+        what: `endpoint ${name}`,
+        got: 'a load balancer without a known platform',
+        expected: 'a platform, because each one uses different annotations for public and private addresses',
+        change: 'apply Platform.aks(), Platform.eks(), Platform.gke() or Platform.onPrem() first',
+      });
+    }
+    const merged = exposureAnnotations(site, exposure, 0);
+    for (const [key, value] of Object.entries(exposure.annotations ?? {})) {
+      if (merged[key] === value) continue;
+      refuse({
+        path,
+        what: `annotation ${key} of endpoint ${name}`,
         got: `"${value}"`,
-        expected: `"${derived[key]}", which the library derives from the declaration`,
+        expected: `"${merged[key]}", which the library derives from the declaration`,
         change: `remove ${key}`,
       });
     }
   }
-  return { ...exposure.annotations, ...derived };
-}
-
-function loadBalancerAnnotations(
-  path: string,
-  plan: WorkloadPlan,
-  endpoint: EndpointPlan,
-  exposure: ExposurePlan,
-): Record<string, string> {
-  const loadBalancers = plan.site.loadBalancers;
-  if (!loadBalancers) {
-    return refuse({
-      path,
-      what: `endpoint ${endpoint.name}`,
-      got: 'a load balancer without a known platform',
-      expected: 'a platform, because each one uses different annotations for public and private addresses',
-      change: 'apply Platform.aks(), Platform.eks(), Platform.gke() or Platform.onPrem() first',
-    });
-  }
-  if (exposure.internet) return { ...loadBalancers.internetAnnotations };
-  return { ...loadBalancers.internalAnnotations, ...(exposure.sourceRanges && loadBalancers.internalRangeAnnotations) };
 }

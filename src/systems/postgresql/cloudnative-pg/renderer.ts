@@ -81,7 +81,7 @@ export function cloudNativePgRenderer(path: string, operator: IInstalledOperator
           () => workload.principals,
           () => [...extensions],
         ),
-        ...externalServices(path, plan),
+        ...externalServices(plan),
         ...backupObjects(plan),
         ...snapshotObjects(plan),
         ...poolerObjects(path, plan, () => workload.principals),

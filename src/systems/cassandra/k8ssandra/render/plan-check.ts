@@ -10,7 +10,7 @@ import { KARPENTER_SPOT } from '../../../../core/props/nodes';
 import { variableNames } from '../../../../core/props/pod';
 import { hasUndeployedValue } from '../../../../core/props/tokens';
 import { sortedJson } from '../../../../render/builtin/content-hash';
-import { checkWorkloadName, shortenNameRemedy } from '../../../../render/builtin/names';
+import { shortenNameRemedy } from '../../../../render/builtin/names';
 import { SYSTEM } from '../../identity';
 
 type Reject = (complaint: Omit<InvalidValue, 'path'> | Omit<Problem, 'path'>) => never;
@@ -26,7 +26,7 @@ export function checkPlan(path: string, plan: WorkloadPlan): void {
       change: 'remove operator, or use one that supports the system',
     });
   }
-  checkWorkloadName(path, plan);
+
   checkNames(plan, reject);
   checkPods(plan, reject);
   checkStore(plan, reject);

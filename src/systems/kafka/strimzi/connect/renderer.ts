@@ -3,7 +3,6 @@ import { refuse } from '../../../../core/guarantees/message';
 import { Duty, WorkloadPlan } from '../../../../core/plan';
 import { CustomWorkload } from '../../../../operators/custom-resources/custom-workload';
 import { registerManagingOperator } from '../../../../operators/install/operator-conflicts';
-import { checkWorkloadName } from '../../../../render/builtin/names';
 import { IInstalledOperator } from '../../../../render/operator/installed-operator';
 import { Renderer } from '../../../../render/renderer';
 import { WORKER } from '../../connect/identity';
@@ -56,7 +55,6 @@ export function strimziConnectRenderer(
     name,
     issuesCertificates: false,
     render: (scope, plan) => {
-      checkWorkloadName(path, plan);
       registerManagingOperator(scope, operator, namespaceName);
       // Connectors refer to folders that later grants mount.
       let latestPlan = plan;

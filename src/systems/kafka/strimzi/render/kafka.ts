@@ -97,7 +97,7 @@ export function kafkaResource(
       kafka: {
         authorization: authorization(plan),
         config: orNone(resolveStrimziConfig(path, withKeptTopics(plan, brokers))),
-        listeners: strimziListeners(path, version, plan),
+        listeners: strimziListeners(version, plan),
         metadataVersion: plan.stateVersion,
         metricsConfig: metricsConfig(plan),
         rack: plan.site.zones.length > 1 ? { topologyKey: plan.site.zoneLabel } : undefined,

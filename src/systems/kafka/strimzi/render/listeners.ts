@@ -21,7 +21,7 @@ const LISTENER_TYPES: Record<ExposureType, string> = {
 };
 
 /** Returns a listener for each port that clients use. `version`: that of Strimzi. */
-export function strimziListeners(path: string, version: string, plan: WorkloadPlan): any[] {
+export function strimziListeners(version: string, plan: WorkloadPlan): any[] {
   const onePerPort = plan.endpoints.filter(
     (endpoint, i, all) => all.findIndex(({ port }) => port === endpoint.port) === i,
   );
@@ -31,8 +31,7 @@ export function strimziListeners(path: string, version: string, plan: WorkloadPl
     const exposed = plan.endpoints.filter((other) => other.port === endpoint.port && other.exposure);
     return {
       authentication: AUTHENTICATION[endpoint.credentials],
-      configuration:
-        exposed.length > 0 ? externalConfiguration(path, version, plan, exposed) : internalConfiguration(plan),
+      configuration: exposed.length > 0 ? externalConfiguration(version, plan, exposed) : internalConfiguration(plan),
       name: port.name,
       // Strimzi's own policy would allow all clients. This limits it to the cluster's pods, and each client gets a
       // separate policy.
@@ -56,14 +55,14 @@ function internalConfiguration({ name, namespaceName, site }: WorkloadPlan): any
 }
 
 /** The external configuration: one address for all brokers, and one for each broker. */
-function externalConfiguration(path: string, version: string, plan: WorkloadPlan, endpoints: EndpointPlan[]): any {
+function externalConfiguration(version: string, plan: WorkloadPlan, endpoints: EndpointPlan[]): any {
   const bootstrap = endpoints.find(({ role }) => role !== EndpointRole.EACH)!;
   const perBroker = endpoints.find(({ role }) => role === EndpointRole.EACH)!;
   const { component } = resolveEndpointTarget(plan, perBroker);
   const { type, host, nodePort, loadBalancerClass, sourceRanges } = bootstrap.exposure!;
   const hostTemplate = perBroker.exposure!.host.replace('{ordinal}', '{nodeId}');
   if (type === ExposureType.ROUTE) return { bootstrap: { host }, hostTemplate };
-  const annotationsTemplate = exposureAnnotations(path, plan, perBroker, {
+  const annotationsTemplate = exposureAnnotations(plan.site, {
     ...perBroker.exposure!,
     host: hostTemplate,
   });
@@ -75,12 +74,12 @@ function externalConfiguration(path: string, version: string, plan: WorkloadPlan
     perBrokerAnnotationsTemplate: hasAnnotationsTemplate(version) ? orNone(annotationsTemplate) : undefined,
     bootstrap: {
       alternativeNames: [host],
-      annotations: exposureAnnotations(path, plan, bootstrap, bootstrap.exposure!),
+      annotations: exposureAnnotations(plan.site, bootstrap.exposure!),
       nodePort,
     },
     brokers: Array.from({ length: component.replicas }, (_, broker) => ({
       advertisedHost: perBroker.exposure!.host.replace('{ordinal}', String(broker)),
-      annotations: exposureAnnotations(path, plan, perBroker, perBroker.exposure!, broker),
+      annotations: exposureAnnotations(plan.site, perBroker.exposure!, broker),
       broker,
       nodePort: perBroker.exposure!.nodePort === undefined ? undefined : perBroker.exposure!.nodePort + broker,
     })),

@@ -1,7 +1,6 @@
 import { refuse } from '../../../../core/guarantees/message';
 import { WorkloadPlan } from '../../../../core/plan';
 import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
-import { checkWorkloadName } from '../../../../render/builtin/names';
 import { STRIMZI_CLUSTER_LABEL } from '../identity';
 
 /**
@@ -84,7 +83,6 @@ export function checkUserName(path: string, plan: WorkloadPlan, user: string): v
  * operator's certificate.
  */
 export function checkStrimziNames(path: string, plan: WorkloadPlan): void {
-  checkWorkloadName(path, plan);
   const certificate = `${plan.name}-entity-topic-operator`;
   if (certificate.length > MAX_COMMON_NAME_LENGTH) {
     refuse({

@@ -5,6 +5,7 @@ import { refuseUnlessAccepted } from '../../../../core/guarantees/named-violatio
 import { Rule } from '../../../../core/guarantees/rule';
 import { ExposureType, WorkloadPlan } from '../../../../core/plan';
 import { minorOf } from '../../../../core/props/version';
+import { checkExposures } from '../../../../render/builtin/networking/exposed-service';
 
 /**
  * The supported Kafka versions, from kafka-versions.yaml of each release:
@@ -35,7 +36,8 @@ export function checkPlan(path: string, version: string, plan: WorkloadPlan): vo
     });
   }
   checkPodOptions(path, plan.site, plan.components[0].pod);
-  checkExposures(path, version, plan);
+  checkExternalAccess(path, version, plan);
+  checkExposures(path, plan);
   const [option] = plan.builtinOptions ?? [];
   if (option !== undefined) {
     refuse({
@@ -72,7 +74,7 @@ export function checkPlan(path: string, version: string, plan: WorkloadPlan): vo
   }
 }
 
-function checkExposures(path: string, version: string, { endpoints, site }: WorkloadPlan): void {
+function checkExternalAccess(path: string, version: string, { endpoints, site }: WorkloadPlan): void {
   const place = { path, what: 'externalAccess' };
   if (endpoints.some(({ exposure }) => exposure?.type === ExposureType.ROUTE) && !site.admission?.assignsUsers) {
     refuse({

@@ -7,9 +7,9 @@ import { exposedServices } from '../../../../render/builtin/networking/exposed-s
  * Renders the Service for external clients, with the selector of the operator's `<cluster>-rw`. It is not in
  * `managed.services`, because the operator never removes an annotation, such as that of a private address.
  */
-export function externalServices(path: string, plan: WorkloadPlan): k8s.Service[] {
+export function externalServices(plan: WorkloadPlan): k8s.Service[] {
   const selector = { ...clusterLabels(plan), 'cnpg.io/instanceRole': 'primary' };
-  return exposedServices(path, plan).map((service): k8s.Service => ({
+  return exposedServices(plan).map((service): k8s.Service => ({
     ...service,
     spec: { ...service.spec, selector },
   }));

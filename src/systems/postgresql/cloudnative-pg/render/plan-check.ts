@@ -7,7 +7,8 @@ import { hasBuildTag } from '../../../../core/props/image';
 import { refusePodFields, variableNames } from '../../../../core/props/pod';
 import { hasUndeployedValue } from '../../../../core/props/tokens';
 import { majorOf } from '../../../../core/props/version';
-import { checkWorkloadName, shortenNameRemedy } from '../../../../render/builtin/names';
+import { shortenNameRemedy } from '../../../../render/builtin/names';
+import { checkExposures } from '../../../../render/builtin/networking/exposed-service';
 import { checkMountLimit } from '../../../../render/builtin/volumes/pod-mounts';
 import { SYSTEM } from '../../identity';
 
@@ -36,7 +37,7 @@ export function checkPlan(path: string, plan: WorkloadPlan, lacksPlugin: boolean
       change: 'remove operator, or use one that supports the system',
     });
   }
-  checkWorkloadName(path, plan);
+  checkExposures(path, plan);
   if (plan.name.length > MAX_NAME_LENGTH) {
     reject({
       what: 'name of the Cluster',

@@ -297,12 +297,12 @@ describe('the cluster is refused', () => {
     [
       'with a name with a dot, which is not valid in a host name',
       { clusterName: 'shop.events' },
-      'name: got "shop.events", expected lower case letters, digits and hyphens',
+      "clusterName: got 'shop.events', expected lower case letters, digits and hyphens",
     ],
     [
       'with a name that begins with a digit, which is not valid for a Service',
       { clusterName: '1events' },
-      'name: got "1events"',
+      "fix: clusterName: 'events'",
     ],
     [
       'in a namespace that the operator does not watch',
