@@ -7,7 +7,7 @@ import { formatValue } from '../props/values';
 const MAX_EXAMPLE_DEPTH = 3;
 const MAX_ALTERNATIVES = 4;
 
-/** Examples of the types that are not the library's. */
+/** Examples of the types that are not the library's, and of those with a usual choice. */
 const EXAMPLES: Readonly<Record<string, string>> = {
   boolean: 'true or false',
   string: "'...'",
@@ -18,6 +18,7 @@ const EXAMPLES: Readonly<Record<string, string>> = {
   EnvValue: "EnvValue.fromValue('...')",
   Handler: "Handler.fromCommand(['...'])",
   ISecret: "Secret.fromSecretName(chart, '...', '...')",
+  Metrics: 'Metrics.ofSystem()',
   Probe: "Probe.fromCommand(['...'])",
   Size: 'Size.gibibytes(4)',
 };

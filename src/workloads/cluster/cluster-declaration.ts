@@ -8,6 +8,8 @@ import { CLUSTER_GUARANTEES, Declaration, Edit, PropEdits } from '../../core/gua
 import { replicasEdits } from '../../core/guarantees/edits';
 import { Fix, fix } from '../../core/guarantees/fix';
 import { Rule } from '../../core/guarantees/rule';
+import { codeForType } from '../../core/props/hint-code';
+import { byteQuantity } from '../../render/builtin/quantity';
 
 /* The edits of a cluster's props that the errors of rules try. */
 
@@ -53,7 +55,9 @@ export function removalEdits<Options>(
 
 function storageEdits({ storage }: PlanRequest): PropEdits<PlanRequest> {
   const edit: Edit<PlanRequest> = {
-    fix: storage.persistent ? fix`remove retain: false from storage` : fix`use DataStorage.persistent() for storage`,
+    fix: storage.persistent
+      ? fix`remove retain: false from storage`
+      : fix`write storage: DataStorage.persistent(${codeForType('Size', byteQuantity(storage.bytes))!})`,
     apply: (request) => ({ ...request, storage: { ...storage, persistent: true, retain: true } }),
   };
   return { rules: [Rule.STORAGE_DURABLE, Rule.RECOVERY_PROVIDED], edits: storage.retain ? [] : [edit] };

@@ -18,7 +18,9 @@ export const PLACEMENT_NODE_SIZE: RuleDefinition = {
       problem: (pod, { site }) =>
         `each ${pod.name} pod requests ${formatCpuAndMemory(pod)}, so it stays pending: the nodes have ${site.nodeSizes!.map(formatCpuAndMemory).join(', or ')}`,
       inProps: ({ name }) => [fix`request less for each ${name} pod`],
-      inPlatform: () => [fix`add a larger node to nodeSizes of the platform`],
+      inPlatform: ({ cpuMillis, memoryBytes }) => [
+        fix`add a node of at least { cores: ${Math.ceil(cpuMillis / 1000) || 1}, memory: Size.gibibytes(${Math.ceil(memoryBytes / 2 ** 30)}) } to nodeSizes of the platform`,
+      ],
     }),
   ],
 };

@@ -1,6 +1,7 @@
 // What a reader does with each wording of an alternative.
 import { Changes, PrintedError, Program, withChanges } from './program';
 import { BUCKET, compatibleStore, KAFKA, STORAGE, ZONES } from './seeds';
+import { at } from '../../../../src/core/manifests/value';
 
 /** The program that has the error, and the error. */
 interface Situation extends PrintedError {
@@ -99,8 +100,8 @@ const PLATFORM: Reading[] = [
     () => ({ 'platform.volumesFollowPods': true }),
   ],
   [
-    /^add a larger node to nodeSizes of the platform$/,
-    () => ({ 'platform.nodeSizes': '=[{ cores: 64, memory: Size.gibibytes(256) }]' }),
+    /^add a node of at least (\{.*\}) to nodeSizes of the platform$/,
+    ([node], { program }) => ({ 'platform.nodeSizes': `${at(program.platform, 'nodeSizes').slice(0, -1)}, ${node}]` }),
   ],
   [
     /^use a platform that deletes the Node objects/,
@@ -110,7 +111,7 @@ const PLATFORM: Reading[] = [
 
 const PROPS: Reading[] = [
   [
-    /^(replicas|controllers|replicationFactor|parallelism|checkpointEvery|queue|login|operator|spot): ((?:(?!, and |(?<=: \d+), |\.\.\.).)*)$/,
+    /^(replicas|controllers|replicationFactor|parallelism|checkpointEvery|queue|login|operator|spot|storage): ((?:(?!, and |(?<=: \d+), |\.\.\.).)*)$/,
     ([name, code], { program }) => ({
       [name === 'spot' && program.work.application ? 'work.application.spot' : `work.${name}`]: `=${code}`,
     }),
@@ -128,10 +129,7 @@ const PROPS: Reading[] = [
   ],
   [/^remove (config\['[\w.]+'\])$/, ([setting], situation) => ({ [systemProp(situation, setting)]: undefined })],
   [/^remove (\S+) from pods\.nodeSelector$/, ([label]) => ({ [`work.pods.nodeSelector['${label}']`]: undefined })],
-  [
-    /^(?:remove retain: false from|use DataStorage\.persistent\(\) for) (\w+)$/,
-    ([name]) => ({ [`work.${name}`]: STORAGE }),
-  ],
+  [/^remove retain: false from (\w+)$/, ([name]) => ({ [`work.${name}`]: STORAGE })],
   [/^remove \S+ from pods\.nodeAffinity$/, () => ({ 'work.pods.nodeAffinity': undefined })],
   [
     /^remove (?:tls|anonymous) from addedListeners$/,
