@@ -14,6 +14,8 @@ import {
   PodSecurity,
   PortAccess,
   Replication,
+  Risk,
+  Rule,
 } from 'cdk8s-data';
 
 export const STORE_NAMESPACE = 'own-users';
@@ -93,6 +95,7 @@ export function declareStore(...clients: string[]): KubeObject[] {
     replicas: 1,
     storage: DataStorage.persistent(Size.gibibytes(1)),
     guarantees: { survives: Failure.NONE },
+    acceptedRisks: [Risk.accept(Rule.WORKLOAD_RUNNABLE, 'it runs for minutes').limitedTo('certificate renewal')],
   });
   for (const name of clients) {
     const client = new Deployment(chart, name, { replicas: 1, metadata: { name } });

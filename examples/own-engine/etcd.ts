@@ -41,6 +41,7 @@ export class Etcd implements IClusterEngine {
       runAsUser: 1000,
       credentials: Credentials.CERTIFICATE,
       tlsPath: '/tls',
+      reloadsCertificate: true, // for each connection
       statefulSets: [
         {
           name: MEMBER,

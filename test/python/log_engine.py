@@ -40,6 +40,7 @@ class LogEngine:
             run_as_user=1000,
             credentials=Credentials.PASSWORD,
             tls_path="/tls",
+            reloads_certificate=True,
             stateful_sets=[
                 EngineStatefulSet(
                     name="member",

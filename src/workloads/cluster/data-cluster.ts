@@ -14,7 +14,13 @@ import { PlanRequest } from './engine';
 import { isLibraryEngine, LibraryEngine } from './library-engine';
 import { OwnEngineClients } from './own-engine/clients';
 import { IClusterEngine } from './own-engine/engine-spec';
-import { annotateGroups, describeEngine, Description, setupTaskResolver } from './own-engine/own-engine';
+import {
+  annotateGroups,
+  checkCertificateRenewal,
+  describeEngine,
+  Description,
+  setupTaskResolver,
+} from './own-engine/own-engine';
 import { withRestartHold } from './restart-hold';
 import { Certificates, secretNameForCertificate } from '../../core/certificates/certificates';
 import { checkIssuerIsNotShared } from '../../core/certificates/shared-issuer';
@@ -308,6 +314,7 @@ export class DataCluster extends DataWorkload {
   }
 
   private addPartsOfOwnEngine(engine: IClusterEngine, request: PlanRequest, base: Description): void {
+    checkCertificateRenewal(request.path, base.spec);
     annotateGroups(this.workload, base.plan);
     for (const name of base.passwords) this._addPassword(passwordSecretName(this.clusterName, name));
     const resolveSetupTask = setupTaskResolver(engine, request, base);

@@ -713,3 +713,13 @@ test('the StatefulSet and the certificate of the example are those that the base
     expect(find(kv, kind, 'kv-member').spec).toEqual(spec);
   }
 });
+
+test('servers that keep their first certificate are refused, unless that risk is accepted', () => {
+  const keepsCertificate = () => ({ reloadsCertificate: undefined });
+  const risk = Risk.accept(Rule.WORKLOAD_RUNNABLE, 'restarted each month').limitedTo('certificate renewal');
+
+  expect(() => log({}, keepsCertificate)).toThrow(
+    /certificate expires.*\n {2}fix: reloadsCertificate: true.*\n.*limitedTo\("certificate renewal"\)/,
+  );
+  expect(() => Testing.synth(Chart.of(log({ acceptedRisks: [risk] }, keepsCertificate)))).not.toThrow();
+});

@@ -36,11 +36,15 @@ export interface EngineSpec {
   /**
    * The folder in which the servers find `tls.crt`, `tls.key` and `ca.crt`. The certificate is valid for the hosts of
    * the request, and has the common name `<cluster>.<StatefulSet>`, which no client can have.
-   *
-   * A renewal replaces the files, and restarts nothing. The servers must load them, or restart, within 14 months.
    * @default - no TLS: each cluster must accept the risk `Rule.SECURITY_ENCRYPTED`
    */
   readonly tlsPath?: string;
+  /**
+   * Whether the running servers load the files in `tlsPath` again when they change, by themselves or because a sidecar
+   * tells them to. A renewal restarts nothing, so other servers would end up with an expired certificate.
+   * @default false - with `tlsPath`, each cluster must accept that risk
+   */
+  readonly reloadsCertificate?: boolean;
   /** The servers. The first StatefulSet gets the cluster's `resources`. Exactly one has ports for clients. */
   readonly statefulSets: EngineStatefulSet[];
   /**

@@ -3,6 +3,8 @@ import { EngineSpec, IClusterEngine } from './engine-spec';
 import { serversPlan } from './servers';
 import { setupTask } from './setup-job';
 import { refuse } from '../../../core/guarantees/message';
+import { refuseUnlessAccepted } from '../../../core/guarantees/named-violations';
+import { Rule } from '../../../core/guarantees/rule';
 import { Credentials, TaskPlan, WorkloadPlan } from '../../../core/plan';
 import { definedLibrary } from '../../../core/prop-check/exports';
 import { checkCall } from '../../../core/prop-check/mistakes';
@@ -132,5 +134,17 @@ export function annotateGroups(workload: PlannedWorkload, plan: WorkloadPlan): v
   plan.groups.forEach(({ components: _, ...group }, at) => {
     const { metadata } = workload.object('StatefulSet', podOwnerName(plan, plan.components[at]));
     metadata.addAnnotation(GROUPS_ANNOTATION, sortedJson([group]));
+  });
+}
+
+/** Refuses servers that would keep their first certificate until it expires. */
+export function checkCertificateRenewal(path: string, { tlsPath, reloadsCertificate }: EngineSpec): void {
+  if (tlsPath === undefined || reloadsCertificate) return;
+  refuseUnlessAccepted(Rule.WORKLOAD_RUNNABLE, 'certificate renewal', {
+    path,
+    what: 'engine: tlsPath',
+    problem:
+      'nothing restarts the servers after a renewal, so their certificate expires unless they load the new files',
+    change: 'write reloadsCertificate: true if they do, by themselves or because a sidecar tells them to',
   });
 }

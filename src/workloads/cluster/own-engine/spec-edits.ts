@@ -24,7 +24,10 @@ function specEdit(words: Fix, change: (spec: EngineSpec) => Partial<EngineSpec>)
 }
 
 export function specEdits(request: PlanRequest, { statefulSets }: EngineSpec): SpecEdits[] {
-  const tls = specEdit(fix`turn TLS on in the engine, and write tlsPath: '/tls'`, () => ({ tlsPath: '/tls' }));
+  const tls = specEdit(
+    fix`turn TLS on in the engine, and write tlsPath: '/tls', reloadsCertificate: true if it loads renewed files`,
+    () => ({ tlsPath: '/tls' }),
+  );
   const passwords = specEdit(fix`create users in the engine, and write credentials: Credentials.PASSWORD`, () => ({
     credentials: Credentials.PASSWORD,
   }));

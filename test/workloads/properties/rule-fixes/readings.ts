@@ -263,6 +263,10 @@ const ENGINES: Reading[] = [
     /^give the container of the engine's member pods a readiness probe$/,
     () => ({ 'work.engine.container': undefined }),
   ],
+  [
+    /^turn TLS on in the engine, and write tlsPath: (\S+), reloadsCertificate: true if/,
+    ([code]) => ({ 'work.engine.spec.tlsPath': `=${code}`, 'work.engine.spec.reloadsCertificate': true }),
+  ],
   [/^[\w ]+ in the engine, and write (\w+): (\S+)$/, ([name, code]) => ({ [`work.engine.spec.${name}`]: `=${code}` })],
 ];
 

@@ -216,7 +216,7 @@ const ENGINE_MISTAKES: Changes[] = [
     ...[1, 2, 4].map((replicas) => ({ member: { replicas } })),
     ...replication('none()', 'fixedPrimary(2)', 'copies(2, 2)', 'copies(3, 1)', 'copies(4, 2)', 'copies(3, 4)'),
     { container: { readiness: null } },
-    { spec: { credentials: '=Credentials.NONE', tlsPath: null } },
+    { spec: { credentials: '=Credentials.NONE', tlsPath: null, reloadsCertificate: null } },
   ),
   ...given({ 'work.replicas': 1 }, engine(...replication('none()', 'stateless()'))),
   ...given({ ...ZONE, 'work.replicas': 6 }, engine(...replication('copies(3, 2)'))),
