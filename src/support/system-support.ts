@@ -50,6 +50,16 @@ export interface SystemSupport {
   compareObjects?(previous: KubeObject[], next: KubeObject[]): SystemChange[];
   /** For `check`: returns how to change a Job of this system, whose pods are immutable. */
   findJobHint?(job: KubeObject): string | undefined;
+  /** Returns the Secrets that a Job of this library creates without listing them. `readList` reads its variables. */
+  findCreatedSecrets?(command: string, readList: (variable: string) => string[]): string[];
+  /** For `check`: returns the archives that an object writes to. `readTexts` returns the texts in a value by key. */
+  findArchives?(object: KubeObject, inventory: Inventory, readTexts: (value: unknown) => [string, string][]): Archive[];
+}
+
+/** A folder of an object store that only one cluster can use. */
+export interface Archive {
+  readonly folder: string;
+  readonly endpoint?: string;
 }
 
 export interface ServerSupport {

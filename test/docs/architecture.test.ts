@@ -142,7 +142,6 @@ describe("a system's knowledge stays in its folder", () => {
     'cli/images/usage.ts',
     'cli/model/input.ts',
     // single kinds, roles or names of Secrets
-    'cli/check/picture/rivals.ts',
     'cli/cost/read/usage.ts',
     'cli/model/read/created-secrets.ts',
     'cli/model/read/group.ts',

@@ -6,6 +6,7 @@
 import { dirname } from 'path';
 import { dataVolumesOf, writersOf } from './volumes';
 import { holdsData } from '../../../catalogue/data-kinds';
+import { SUPPORTED_SYSTEMS } from '../../../catalogue/systems';
 import {
   formatObjectName,
   groupKindOf,
@@ -16,6 +17,7 @@ import {
 import { asMap, at, isMap, scalarText } from '../../../core/manifests/value';
 import { isLibraryObject } from '../../../render/builtin/library-objects';
 import { claimTemplatesOf } from '../../../support/model/read/workload';
+import { Archive } from '../../../support/system-support';
 import { ComparedEnvironment } from '../../access/changes';
 import { asOwner, formatOwner, ownerOf } from '../../repository/delivery/owner';
 import { originsOf } from '../../repository/source-locations';
@@ -50,45 +52,34 @@ function textsIn(value: unknown, key = ''): [string, string][] {
   );
 }
 
-/** Returns the texts of a system and of the ObjectStores that it names. */
-function storeTextsOf(object: KubeObject, objects: readonly KubeObject[]): [string, string][] {
-  if (!holdsData(object) && writersOf(object).length === 0) return [];
-  const own = textsIn(object.spec);
-  const named = own
-    .filter(([key]) => key === 'barmanObjectName')
-    .flatMap(([, name]) =>
-      textsIn(inventoryOf(objects).findByName('barmancloud.cnpg.io/ObjectStore', name, object)?.spec),
-    );
-  return [...own, ...named];
+function writesData(object: KubeObject): boolean {
+  return holdsData(object) || writersOf(object).length > 0;
 }
 
-/** Barman adds the server's name to its path. */
-function barmanFoldersIn(texts: readonly [string, string][], object: KubeObject): string[] {
-  const server = texts.find(([key]) => key === 'serverName')?.[1] ?? objectNameOf(object).name;
-  return texts.flatMap(([key, text]) => (key === 'destinationPath' ? `${text.replace(/\/$/, '')}/${server}` : []));
+function archivesOf(object: KubeObject, objects: readonly KubeObject[]): Archive[] {
+  if (!writesData(object)) return [];
+  return SUPPORTED_SYSTEMS.flatMap((system) => system.findArchives?.(object, inventoryOf(objects), textsIn) ?? []);
 }
 
 /** Returns the folders in object stores that a system writes to. */
 export function storesOf(object: KubeObject, objects: readonly KubeObject[]): string[] {
-  return storesIn(storeTextsOf(object, objects), object);
+  return storesIn(object, archivesOf(object, objects));
 }
 
-function storesIn(texts: readonly [string, string][], object: KubeObject): string[] {
+function storesIn(object: KubeObject, archives: Archive[]): string[] {
+  const texts = writesData(object) ? textsIn(object.spec) : [];
   const urls = texts.filter(([key, text]) => STORE_FIELDS.test(key) && STORE_URL.test(text));
-  return [...barmanFoldersIn(texts, object), ...urls.map(([, url]) => url.replace(/\/$/, ''))];
+  return [...archives.map(({ folder }) => folder), ...urls.map(([, url]) => url.replace(/\/$/, ''))];
 }
 
 /**
  * Returns keys that two systems share only if they certainly have one archive. An endpoint may be another server in
  * each cluster, a short host name in each namespace, and a variable anywhere.
  */
-function archivesIn(texts: readonly [string, string][], object: KubeObject, cluster: number): string[] {
-  const endpoint = texts.find(([key]) => key === 'endpointURL')?.[1];
+function archiveKeys({ folder, endpoint }: Archive, object: KubeObject, cluster: number): string[] {
   const namespace = endpoint?.includes('.') ? '' : objectNameOf(object).namespace;
   const server = endpoint === undefined ? '' : `${cluster} ${namespace} ${endpoint}`;
-  return barmanFoldersIn(texts, object)
-    .map((folder) => `${server} ${folder}`)
-    .filter((key) => !/[${]/.test(key));
+  return [`${server} ${folder}`].filter((key) => !/[${]/.test(key));
 }
 
 /** Whether two manifests may stand for one object, as those of a base and of its overlay do. */
@@ -120,9 +111,9 @@ function claimsOf(object: KubeObject, objects: readonly KubeObject[], cluster: n
     claimTemplatesOf(object).length + writersOf(object).length > 0;
   const identity = object.kind.endsWith('Topic') ? findKnownKind(object)?.identity?.(object) : undefined;
   const file = asOwner(object) && !owner ? originsOf(object)[0]?.file.name : undefined;
-  const texts = storeTextsOf(object, objects);
+  const archives = archivesOf(object, objects);
   return [
-    ...claims(storesIn(texts, object), SAME_STORE),
+    ...claims(storesIn(object, archives), SAME_STORE),
     ...claims(inCluster(disksOf(object)), 'uses the same disk or folder'),
     ...claims(
       inCluster(identity ? [`${groupKindOf(object)} ${identity}`] : []),
@@ -134,7 +125,10 @@ function claimsOf(object: KubeObject, objects: readonly KubeObject[], cluster: n
       'is in the same folder, and one replaces the other',
     ),
     // the last claim with a rival is reported
-    ...claims(archivesIn(texts, object, cluster), SAME_ARCHIVE),
+    ...claims(
+      archives.flatMap((archive) => archiveKeys(archive, object, cluster)),
+      SAME_ARCHIVE,
+    ),
   ];
 }
 

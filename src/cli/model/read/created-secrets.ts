@@ -3,7 +3,7 @@
  * missing.
  */
 
-import { RESOURCES } from '../../../catalogue/systems';
+import { RESOURCES, SUPPORTED_SYSTEMS } from '../../../catalogue/systems';
 import { groupKindOf, KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
 import { groupByKeys, memoize } from '../../../core/manifests/lookups';
 import { at, asMaps, scalarText } from '../../../core/manifests/value';
@@ -32,8 +32,7 @@ const SECRET_NAMES_BY_KIND: Readonly<Record<string, SecretNamesReader>> = {
 function secretsOfJob(job: KubeObject, inventory: Inventory): unknown[] {
   if (!isLibraryObject(job)) return [];
   const readList = (variable: string) => readJobListVariable(job, variable, inventory);
-  const [cluster] = readList('CLUSTER');
-  const isValkey = asMaps(podSpecOf(job).containers).some(({ command }) => String(command).includes('/users.sh'));
+  const command = String(asMaps(podSpecOf(job).containers).map((container) => container.command));
   const role = inventory.findByName('rbac.authorization.k8s.io/Role', podSpecOf(job).serviceAccountName, job);
   const patched = asMaps(role?.rules).filter(
     ({ resources, verbs }) => resources?.includes('secrets') && verbs?.includes('patch'),
@@ -43,7 +42,7 @@ function secretsOfJob(job: KubeObject, inventory: Inventory): unknown[] {
     ...readList('SECRETS'),
     ...readList('INITIALIZED'),
     ...readList('GENERATED').map((entry) => entry.replace(/^.*=/, '')),
-    ...(isValkey ? ['admin', ...readList('USERS')].map((user) => `${cluster}-${user}-password`) : []),
+    ...SUPPORTED_SYSTEMS.flatMap((system) => system.findCreatedSecrets?.(command, readList) ?? []),
     ...patched.flatMap(({ resourceNames = [] }) => resourceNames),
   ];
 }

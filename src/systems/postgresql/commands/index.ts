@@ -10,7 +10,9 @@ import { POSTGRESQL_SETTINGS } from './settings';
 import { POSTGRESQL_STEPS } from './steps';
 import { POSTGRESQL_FEATURES, POSTGRESQL_SOFTWARE } from './versions';
 import { ZALANDO } from './zalando';
-import { SettingsFields, SystemSupport } from '../../../support/system-support';
+import { KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
+import { Inventory } from '../../../support/model/read/inventory';
+import { Archive, SettingsFields, SystemSupport } from '../../../support/system-support';
 import { SCHEDULED_BACKUPS } from '../cloudnative-pg/backup-schedule';
 
 const CRUNCHY_FIELDS: SettingsFields = {
@@ -75,4 +77,22 @@ export const POSTGRESQL_SUPPORT: SystemSupport = {
   profiles: [POSTGRESQL_PROFILE],
   backupSchedule: SCHEDULED_BACKUPS,
   logErrors: [...CLOUDNATIVE_PG_ERRORS, ...POSTGRES_JOB_ERRORS],
+  findArchives: findBarmanArchives,
 };
+
+/** Reads the object and the ObjectStores that it names. Barman adds the server's name to their path. */
+function findBarmanArchives(
+  object: KubeObject,
+  inventory: Inventory,
+  readTexts: (value: unknown) => [string, string][],
+): Archive[] {
+  const own = readTexts(object.spec);
+  const stores = own.flatMap(([key, name]) =>
+    key === 'barmanObjectName'
+      ? readTexts(inventory.findByName('barmancloud.cnpg.io/ObjectStore', name, object)?.spec)
+      : [],
+  );
+  const valuesOf = (field: string) => [...own, ...stores].flatMap(([key, text]) => (key === field ? text : []));
+  const [[server = objectNameOf(object).name], [endpoint]] = ['serverName', 'endpointURL'].map(valuesOf);
+  return valuesOf('destinationPath').map((path) => ({ folder: `${path.replace(/\/$/, '')}/${server}`, endpoint }));
+}

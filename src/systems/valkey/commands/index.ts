@@ -48,4 +48,8 @@ export const VALKEY_SUPPORT: SystemSupport = {
     },
   },
   profiles: [VALKEY_PROFILE],
+  findCreatedSecrets: (command, readList) =>
+    command.includes('/users.sh')
+      ? ['admin', ...readList('USERS')].map((user) => `${readList('CLUSTER')[0]}-${user}-password`)
+      : [],
 };
