@@ -9,13 +9,12 @@ import { withPodOptions } from './pod-options';
 import { Renderer, Rendering } from './renderer';
 import { SecretEntry, secretRegister } from './secret-register';
 import { validateObjectSizes } from './size-limits';
-import { withSteadyNodes } from './steady-nodes';
 import { Naming, addUniqueNameValidation } from './unique-names';
 import { unmountedVolumeWarnings } from './volume-references';
 import { WrittenObjects } from './written-objects';
 import { Declaration, fixedDeclaration, remainingConflicts } from '../core/guarantees/declaration';
 import { holdsData } from '../core/guarantees/groups';
-import { Problem, warn } from '../core/guarantees/message';
+import { refuse, Problem, warn } from '../core/guarantees/message';
 import { addValidation } from '../core/guarantees/validation';
 import { ObjectEdit, verifyPlan } from '../core/guarantees/verify';
 import { WarningId } from '../core/guarantees/warning-ids';
@@ -23,6 +22,8 @@ import { formatMiBOrGiB } from '../core/guarantees/words';
 import { cachedWhileReading, withReadCache } from '../core/manifests/write/read-cache';
 import {
   ComponentPlan,
+  Failure,
+  WorkloadPlan,
   ConflictPlan,
   ContentPlan,
   MechanismPlan,
@@ -31,9 +32,9 @@ import {
   SecretMountPlan,
   SitePlan,
   TaskPlan,
-  WorkloadPlan,
 } from '../core/plan';
 import { withoutUndefined } from '../core/plan/absent';
+import { selectsSpotNodes, withDoNotDisrupt, spotSelectingProp } from '../core/props/nodes';
 import { withResolvedTokens } from '../core/props/resolve-tokens';
 
 const workloadsByConstruct = new WeakMap<IConstruct, PlannedWorkload>();
@@ -317,4 +318,51 @@ function memoryEvictionWarnings(plan: WorkloadPlan): Omit<Problem, 'path'>[] {
       change: 'specify only the limit',
     };
   });
+}
+
+/*
+ * The option `steadyNodes` of a platform. A cloud reclaims several spot nodes at once and ignores PDBs,
+ * while the guarantees count on one failure at a time. Karpenter's consolidation respects the PDBs, so it only harms
+ * pods that have none.
+ * https://karpenter.sh/docs/concepts/disruption/
+ */
+
+/**
+ * Returns the plan in which pods with data avoid spot nodes. Those without a standby are also exempt from Karpenter's
+ * consolidation.
+ */
+function withSteadyNodes(path: string, plan: WorkloadPlan): WorkloadPlan {
+  if (!plan.site.steadyNodes) return plan;
+  return {
+    ...plan,
+    components: plan.components.map((component) =>
+      needsSteadyNodes(plan, component) ? steadyComponent(path, plan, component) : component,
+    ),
+  };
+}
+
+/**
+ * Whether a component holds data that spot nodes would put at risk. A cache without a volume and without guarantees may
+ * be lost at any time. Workers of streams and jobs have their state elsewhere.
+ */
+function needsSteadyNodes(plan: WorkloadPlan, component: ComponentPlan): boolean {
+  const { guarantees } = plan;
+  const { volumes = [] } = component;
+  const hasGuarantees =
+    guarantees.survives !== Failure.NONE || guarantees.keepsAcknowledgedWrites || guarantees.servesDuringMaintenance;
+  return holdsData(plan, component) && (hasGuarantees || volumes.some(({ persistent }) => persistent));
+}
+
+function steadyComponent(path: string, { site, pdbs }: WorkloadPlan, component: ComponentPlan): ComponentPlan {
+  const { name, replicas, pod } = component;
+  if (selectsSpotNodes(site, pod)) {
+    refuse({
+      path,
+      what: spotSelectingProp(site, pod),
+      problem: `it selects spot nodes, which the ${name} pods avoid with steadyNodes, so they would never start`,
+      change: 'remove these labels, or give this construct a platform with steadyNodes: false',
+    });
+  }
+  const evictedInTurns = replicas > 1 && pdbs.some(({ components }) => components.includes(name));
+  return { ...component, steady: true, ...(!evictedInTurns && { pod: withDoNotDisrupt(pod) }) };
 }

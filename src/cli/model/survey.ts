@@ -1,4 +1,3 @@
-import { withPropsOfConstruct } from './construct-advice';
 import { judgeEvent, judgeIncident, judgePresent } from './judge/events';
 import { toPlacement, toPositions } from './judge/placement';
 import { readSchedulingRules } from './judge/scheduling-rules';
@@ -10,17 +9,20 @@ import { reportsUnreadyPods, runningPods, runningPositions } from './read/runnin
 import { AcceptedRisk, EventName, EVENTS, Finding, Report, SystemReport } from './report';
 import { withSteps } from './steps/plan';
 import { fitToVersion, judgeForeignSetting } from './version-fit';
+import { SERVERS } from '../../catalogue/systems';
 import { formatCount } from '../../core/guarantees/words';
-import { annotationOf, KubeObject, objectNameOf } from '../../core/manifests/kube-object';
+import { annotationOf, PATCHED_ANNOTATION, KubeObject, objectNameOf } from '../../core/manifests/kube-object';
 import { groupByKeys } from '../../core/manifests/lookups';
 import { Manifests } from '../../core/manifests/read/manifests';
 import { asMaps } from '../../core/manifests/value';
 import { RISKS_ANNOTATION } from '../../render/builtin/annotations/accepted-risks';
+import { isLibraryObject } from '../../render/builtin/library-objects';
 import { declaredBudgets } from '../../support/model/read/budgets';
 import { Inventory } from '../../support/model/read/inventory';
 import { selectorIndex } from '../../support/model/read/selectors';
-import { totalReplicas, System } from '../../support/model/system';
-import { DecidingField, Judgement } from '../../support/model/verdict';
+import { USE_CLAIM_ADVICE } from '../../support/model/read/storage';
+import { System, totalReplicas } from '../../support/model/system';
+import { Judgement, DecidingField } from '../../support/model/verdict';
 import { plural, kindAndName } from '../../support/model/words';
 import { reportProgress } from '../command/progress';
 import { locateField } from '../repository/source-locations';
@@ -186,4 +188,39 @@ function readAcceptedRisks(objects: readonly KubeObject[]): AcceptedRisk[] {
   });
   const valid = risks.filter(({ rule, reason }) => typeof rule === 'string' && typeof reason === 'string');
   return [...new Map(valid.map(({ rule, reason }) => [`${rule} ${reason}`, { rule, reason }])).values()];
+}
+/*
+ * Turns the advice for a construct of this library into its props, because its users don't write the fields of objects.
+ */
+
+const MORE_MEMBERS = /^run (\d+|three) /;
+/** The clauses about placement, copies and the settings for them. A construct derives all that from its guarantees. */
+const FOLLOWS_FROM_GUARANTEES = /^(keep the pods|spread|require anti-affinity|permit at most|give|set|make any one) /;
+/** A condition under which the advice holds. */
+const CONDITION = /, if .*/;
+
+/** The fewest members with which a quorum survives the loss of one. */
+const MIN_REPLICAS = 3;
+
+/** Returns a judgement whose change names the props to write. It keeps the clauses that no prop carries out. */
+function withPropsOfConstruct<J extends Judgement>(judgement: J, { objects, pools, family }: System): J {
+  const isPatched = objects.some((object) => annotationOf(object, PATCHED_ANNOTATION));
+  if (judgement.change === undefined || !isLibraryObject(objects[0]) || isPatched) return judgement;
+  const clauses = judgement.change.split('; ');
+  const derived = clauses.filter((clause) => MORE_MEMBERS.test(clause) || FOLLOWS_FROM_GUARANTEES.test(clause));
+  const counts = clauses.map((clause) => Number(MORE_MEMBERS.exec(clause)?.[1]) || MIN_REPLICAS);
+  const lacksMembers = pools.some(({ replicas, storage }) => storage.value !== 'none' && replicas < MIN_REPLICAS);
+  const failure = derived.some((clause) => clause.includes('zone')) ? 'ZONE' : 'NODE';
+  const props = [
+    ...(clauses.includes(USE_CLAIM_ADVICE) ? ['storage: DataStorage.persistent(size)'] : []),
+    ...(SERVERS.get(family)?.steps?.props ?? []).flatMap(({ clause, code }) =>
+      clauses.some((one) => clause.test(one)) ? code : [],
+    ),
+    ...(derived.some((one) => lacksMembers || MORE_MEMBERS.test(one)) ? [`replicas: ${Math.max(...counts)}`] : []),
+    ...(derived.length > 0 ? [`guarantees: { survives: Failure.${failure} }`] : []),
+  ];
+  if (props.length === 0) return judgement;
+  const conditions = derived.flatMap((clause) => CONDITION.exec(clause) ?? []).join('');
+  const others = clauses.filter((clause) => clause !== USE_CLAIM_ADVICE && !derived.includes(clause));
+  return { ...judgement, change: [`write ${props.join(', ')}${conditions}`, ...others].join('; ') };
 }

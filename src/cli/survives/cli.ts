@@ -1,17 +1,20 @@
 import { writeFileSync } from 'fs';
+import { qualifiedSystemName } from './accepted';
 import { parseArguments } from './arguments';
 import { formatAnnotations } from './github';
-import { formatJson } from './json';
 import { formatMarkdown } from './markdown';
-import { CostSection } from '../model/cost-section';
 import { htmlPage } from './page/page';
-import { judgeInputs } from './result';
+import { SurvivesResult, judgeInputs } from './result';
+import { formatChangeWithSteps } from './steps';
 import { formatText } from './text';
-import { judgeWhatIfs } from './what-if';
+import { WhatIf, judgeWhatIfs } from './what-if';
 import { throwUsageError } from '../../core/manifests/read/usage-error';
 import { VerdictPatterns } from '../command/color';
+import { printableJson } from '../command/printable';
 import { CommandResult } from '../command/result';
+import { CostSection } from '../model/cost-section';
 import { formatInputNames } from '../model/input';
+import { EVENTS, Finding, SystemReport } from '../model/report';
 
 export const VERDICTS: VerdictPatterns = {
   good: /(?<=: | {2})serves(?= {2}|$)|^passed(?=:)/gm,
@@ -64,4 +67,55 @@ function writePage(file: string, page: string): void {
       'name a file in an existing folder',
     );
   }
+}
+
+/** The version of the format. It changes only if programs that read the former one would misread the new one. */
+const FORMAT_VERSION = 1;
+
+/** Formats the report as JSON for programs. docs/commands/survives.md describes the format. */
+export function formatJson(
+  { report, failures, warnings }: SurvivesResult,
+  whatIfs?: ReadonlyMap<SystemReport, WhatIf>,
+): string {
+  const findingJson = (finding: Finding) => {
+    const { verdict, reason, fields, accepted, place } = finding;
+    return { verdict, reason, change: formatChangeWithSteps(finding) ?? null, fields, accepted, ...place };
+  };
+  const whatIfJson = (whatIf?: WhatIf) =>
+    whatIf && { ...whatIf, change: formatChangeWithSteps(whatIf), steps: undefined };
+  return printableJson({
+    format: FORMAT_VERSION,
+    systems: report.systems.map((system) => {
+      const { name, namespace, environment, place, objects, engine, summary, groups, risks, sources } = system;
+      const events = Object.fromEntries(EVENTS.map((event) => [event, findingJson(system.events[event])]));
+      const siteLoss = system.siteLoss && findingJson(system.siteLoss);
+      return {
+        name,
+        namespace,
+        environment,
+        ...place,
+        objects,
+        engine,
+        summary,
+        groups,
+        present: system.present,
+        events,
+        siteLoss,
+        whatIf: whatIfJson(whatIfs?.get(system)),
+        risks,
+        sources,
+      };
+    }),
+    failures: failures.map(({ system, event }) => ({
+      system: qualifiedSystemName(system),
+      environment: system.environment,
+      event,
+      verdict: system.events[event].verdict,
+    })),
+    notJudged: report.notJudged.map(({ place, ...rest }) => ({ ...rest, ...place })),
+    external: report.external ?? [],
+    unrecognized: report.notJudged.flatMap(({ object }) => object ?? []),
+    notes: report.notes,
+    warnings,
+  });
 }

@@ -3,12 +3,12 @@
  * does.
  */
 
-import { changesOnlyApplicationImages } from './application-images';
 import { suggestsData } from '../../../catalogue/data-names';
 import { isStandardKind } from '../../../core/manifests/kinds';
 import { groupKindOf, KubeObject, labelOf, objectNameOf } from '../../../core/manifests/kube-object';
-import { at, Fields, isMap, asMap, asMaps, scalarText } from '../../../core/manifests/value';
+import { Fields, isMap, isDeepEqual, at, asMap, asMaps, scalarText } from '../../../core/manifests/value';
 import { isLibraryObject } from '../../../render/builtin/library-objects';
+import { parseImage } from '../../../support/model/read/image';
 import {
   namespacedIndexKeys,
   toLabels,
@@ -16,7 +16,7 @@ import {
   selectorIndex,
 } from '../../../support/model/read/selectors';
 import { claimTemplatesOf } from '../../../support/model/read/workload';
-import { isWorkload, looksLikeDatabase, RELEASE_KINDS } from '../../model/read/not-judged';
+import { RELEASE_KINDS, isWorkload, looksLikeDatabase } from '../../model/read/not-judged';
 import { releaseDataSign } from '../../model/signs/releases';
 import { resourceDataSign } from '../../model/signs/resources';
 import { DataSign, strongestSign } from '../../model/signs/sign';
@@ -199,4 +199,51 @@ export function referencedObjectNames(value: unknown): string[] {
   return Object.entries(value).flatMap(([key, inner]) =>
     typeof inner === 'string' && REFERENCE_KEY.test(key) ? [inner] : referencedObjectNames(inner),
   );
+}
+/*
+ * The images of applications in the values and overrides of a release.
+ */
+
+/**
+ * Whether the only change of a release is to image tags, and each of these images has a name that is not that of a
+ * database.
+ */
+function changesOnlyApplicationImages({ before, after }: Change): boolean {
+  if (!before || !after || !RELEASE_KINDS.includes(groupKindOf(after))) return false;
+  return isDeepEqual(before.metadata, after.metadata) && isDeepEqual(withoutTags(before.spec), withoutTags(after.spec));
+}
+
+const TAG_KEYS = ['tag', 'newTag', 'digest'];
+
+/**
+ * Returns a copy without the tags and digests of application images. `isImage`: whether the value is below a key such
+ * as `image`.
+ */
+function withoutTags(value: unknown, isImage: boolean = false): unknown {
+  if (Array.isArray(value)) return value.map((item) => withoutTags(item, isImage));
+  if (typeof value === 'string') return isImage && isApplicationImage(value) ? parseImage(value).name : value;
+  if (!isMap(value)) return value;
+  const tagKeys = isImage && namesApplicationImage(value) ? TAG_KEYS : [];
+  return Object.fromEntries(
+    Object.entries(value)
+      .filter(([key]) => !tagKeys.includes(key))
+      .map(([key, inner]) => [key, withoutTags(inner, /^images?$/.test(key))]),
+  );
+}
+
+/**
+ * Whether the fields name an image without data. A tag without a name belongs to the chart's own image, which may be a
+ * database.
+ */
+function namesApplicationImage({ repository, name, newName, tag, newTag }: Fields): boolean {
+  const image = newName ?? repository ?? name;
+  return typeof image === 'string' && isApplicationImage(`${image}:${tag ?? newTag ?? ''}`);
+}
+
+/**
+ * Whether the reference names an image that is not known to hold data. False for a name with a placeholder and for a
+ * version without a name, which may stand for any image.
+ */
+function isApplicationImage(reference: string): boolean {
+  return /^(?!v\d)[a-z][\w.-]*$/.test(parseImage(reference).name) && !isImageWithData(reference);
 }

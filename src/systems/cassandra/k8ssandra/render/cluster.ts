@@ -1,9 +1,9 @@
+import { parse } from 'yaml';
 import { managementSecret, serverSecret } from './certificates';
 import { medusaSpec, findMedusaStore } from './medusa';
 import { PORTS } from './names';
 import { racks, canShareNodes } from './racks';
 import { needsReaper, REAPER, reaperSpec } from './reaper';
-import { cassandraYaml, jvmOptions } from './settings';
 import { storeAnnotation } from './store-access';
 import type * as k8s from '../../../../core/manifests/k8s';
 import { ComponentPlan, WorkloadPlan } from '../../../../core/plan';
@@ -25,7 +25,7 @@ import { containerSecurity, podSecurity } from '../../../../render/builtin/pods/
 import { byteQuantity } from '../../../../render/builtin/quantity';
 import { serviceAccount } from '../../../../render/builtin/rbac/service-account';
 import { addedMounts, addedVolumes } from '../../../../render/builtin/volumes/pod-mounts';
-import { DATACENTER, TLS_PATH } from '../../identity';
+import { TLS_PATH, DATACENTER } from '../../identity';
 import { REPLICATION_ANNOTATION, DELETE_PVC_ANNOTATION, RESIZE_PVC_ANNOTATION } from '../identity';
 
 /**
@@ -174,4 +174,35 @@ export function serviceAccounts(plan: WorkloadPlan): k8s.ServiceAccount[] {
     serviceAccount(plan, name, findMedusaStore(plan)?.identity),
     ...(needsReaper(plan) ? [serviceAccount(plan, REAPER)] : []),
   ].map((account) => ({ ...account, imagePullSecrets: podSpecAdditions(pod).imagePullSecrets }));
+}
+
+/**
+ * Returns the settings that k8ssandra-client merges into cassandra_latest.yaml of the image. The operators add
+ * addresses, seeds, the snitch and authentication. Source: pkg/config/builder.go of
+ * https://github.com/k8ssandra/k8ssandra-client/tree/v0.8.14
+ */
+function cassandraYaml({ settings = {} }: ComponentPlan): object {
+  const tls = () => ({
+    keystore: `${TLS_PATH}/tls-combined.pem`,
+    optional: false,
+    ssl_context_factory: { class_name: 'org.apache.cassandra.security.PEMBasedSslContextFactory' },
+    truststore: `${TLS_PATH}/ca.crt`,
+  });
+  return {
+    // The image's file has a period, with which Cassandra does not start in the other modes of commitlog_sync.
+    commitlog_sync_period: '0ms',
+    ...Object.fromEntries(Object.entries(settings).map(([name, text]) => [name, parse(text)])),
+    client_encryption_options: { ...tls(), enabled: true },
+    server_encryption_options: { ...tls(), internode_encryption: 'all', require_client_auth: true },
+    simplestrategy_enabled: false,
+  };
+}
+
+/** Returns the heap and the other options of Java. These end up between double quotes in cassandra-env.sh. */
+function jvmOptions({ resources: { heapBytes }, environment = {} }: ComponentPlan): object {
+  return {
+    additionalOptions: environment.SERVER_OPTIONS.split(' ').map((option) => option.replace(/["$`\\]/g, '\\$&')),
+    heap_initial_size: byteQuantity(heapBytes!),
+    heap_max_size: byteQuantity(heapBytes!),
+  };
 }

@@ -1,13 +1,15 @@
 import { jobManagerPermissions, operatorIngressPolicy } from './access';
-import { jobArguments } from './arguments';
 import { checkPlan, jobSpec } from './plan-check';
 import { flinkPodTemplate, flinkProcessResources } from './pods';
 import { resolveFlinkConfiguration, isAutoscaled, isHighlyAvailable, upgradeMode } from './settings';
 import { stateGuardConfigMap, withStateGuard } from './state-guard';
-import { checkStandalone, resolveFlinkVersionField } from './versions';
-import { PdbPlan, ComponentPlan, ScrapeDiscovery, WorkloadPlan } from '../../../../core/plan';
+import { refuse } from '../../../../core/guarantees/message';
+import type * as k8s from '../../../../core/manifests/k8s';
+import { ComponentPlan, PdbPlan, ScrapeDiscovery, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
 import { effectiveCpuLimitMillis } from '../../../../core/platform/limits';
+import { reachedNames } from '../../../../core/props/variable-references';
+import { majorOf, minorOf } from '../../../../core/props/version';
 import { riskAnnotations } from '../../../../render/builtin/annotations/accepted-risks';
 import { podDisruptionBudget, hasScalableOwner } from '../../../../render/builtin/controllers/pod-disruption-budget';
 import { workingFilesConfigMaps } from '../../../../render/builtin/init-containers/working-files';
@@ -17,6 +19,11 @@ import { dashboardConfigMap } from '../../../../render/builtin/monitoring/dashbo
 import { podMonitor } from '../../../../render/builtin/monitoring/pod-monitor';
 import { serviceAccountName } from '../../../../render/builtin/names';
 import { networkPolicy } from '../../../../render/builtin/networking/network-policy';
+import {
+  escapeDollars,
+  escapeExceptReferences,
+  expandVariables,
+} from '../../../../render/builtin/pods/variable-expansion';
 import { componentRoles } from '../../../../render/builtin/rbac/role';
 import { componentServiceAccounts } from '../../../../render/builtin/rbac/service-account';
 import { sharedClaims } from '../../../../render/builtin/volumes/persistent-volume-claim';
@@ -180,4 +187,69 @@ function monitoringObjects(plan: WorkloadPlan, autoscaledComponent?: ComponentPl
     ...(monitoring.alerts.length > 0 ? [alertRules(plan, monitoring)] : []),
     ...(monitoring.dashboard ? [dashboardConfigMap(plan, monitoring.dashboard)] : []),
   ];
+}
+
+/**
+ * Returns the arguments of the job, with the values of the variables to which they refer. The operator passes them in
+ * Flink's configuration, which Kubernetes doesn't expand. In standalone mode they are arguments of the container
+ * (CmdStandaloneJobManagerDecorator), so they are escaped.
+ * @param env the variables of the JobManager
+ */
+function jobArguments(path: string, { program, pod }: ComponentPlan, env: k8s.EnvVar[], standalone: boolean): string[] {
+  const reached = reachedNames(program!.arguments, pod?.environment);
+  const unknown = env.find(({ name, valueFrom }) => valueFrom && reached.has(name));
+  if (unknown) {
+    refuse({
+      path,
+      what: 'arguments',
+      problem: `with the operator they are fixed in the manifests, but ${unknown.name} gets its value in the pod`,
+      change: 'read the variable in the program',
+    });
+  }
+  const args = program!.arguments.map((word) => expandVariables(escapeExceptReferences(word), env));
+  return standalone ? args.map(escapeDollars) : args;
+}
+
+/**
+ * The versions of Flink that the CRD of each operator release allows. The API server rejects others.
+ * https://github.com/apache/flink-kubernetes-operator/blob/release-1.15.0/helm/flink-kubernetes-operator/crds/flinkdeployments.flink.apache.org-v1.yml
+ * The CRD also allows versions before 1.15, but the operator's validator rejects them.
+ */
+const FLINK_MINORS: Readonly<Record<string, readonly string[]>> = {
+  '1.15.0': ['1.15', '1.16', '1.17', '1.18', '1.19', '1.20', '2.0', '2.1', '2.2'],
+};
+
+/**
+ * Returns the version in the operator's notation: `v2_2`. @throws if the operator does not support the minor version
+ */
+function resolveFlinkVersionField(path: string, operatorVersion: string, version: string): string {
+  const minor = minorOf(version);
+  const supported = FLINK_MINORS[operatorVersion];
+  if (supported && !supported.includes(minor)) {
+    refuse({
+      path,
+      what: 'version',
+      got: `flink ${version}`,
+      expected: `a version that flink-operator ${operatorVersion} supports: ${supported.join(', ')}`,
+      change: `use Flink ${supported[supported.length - 1]} or another version of the operator, or remove operator`,
+    });
+  }
+  return `v${minor.replace('.', '_')}`;
+}
+
+/**
+ * Refuses highly available JobManagers of Flink 2 in the mode `standalone` of the operator 1.15.0, which passes them an
+ * argument that Flink 2.0 removed.
+ * https://issues.apache.org/jira/browse/FLINK-40047
+ */
+function checkStandalone(path: string, operatorVersion: string, version: string, highlyAvailable: boolean): void {
+  if (operatorVersion !== '1.15.0' || !highlyAvailable || majorOf(version) < 2) return;
+  refuse({
+    path,
+    what: 'operator',
+    problem:
+      `the JobManager of Flink ${version} exits at startup with standalone: true and a state store, ` +
+      `because flink-operator ${operatorVersion} passes --host, which Flink 2.0 removed (FLINK-40047)`,
+    change: 'remove standalone from the operator, or use a later version of the operator',
+  });
 }
