@@ -8,9 +8,8 @@ import { findUnpatchedAnnotation, isProtectedFromDeletion } from './kinds';
 import { checkGitOpsName, CREATED_FIRST_ANNOTATION } from './names';
 import { ResourceHealth } from './resource-health';
 import { StatusCheck } from './status-check';
-import { refuse } from '../core/guarantees/message';
 import { orNone } from '../core/plan/absent';
-import { nearestDurationCode } from '../core/props/hint-code';
+import { checkWholeSeconds } from '../core/props/values';
 
 const GROUP = 'kustomize.toolkit.fluxcd.io';
 const PRUNE_ANNOTATION = `${GROUP}/prune`;
@@ -34,8 +33,14 @@ export function fluxAdapter(options: FluxOptions): GitOpsAdapter {
   const namespaceName = checkGitOpsName(path, 'namespaceName', options.namespaceName ?? 'flux-system');
   const source = options.source ?? FluxSource.gitRepository('flux-system');
   const externalDependencies = (options.dependsOn ?? []).map((name) => checkGitOpsName(path, 'dependsOn', name));
-  const interval = checkWholeSeconds(path, 'interval', options.interval ?? Duration.minutes(10), 60);
-  const timeout = checkWholeSeconds(path, 'timeout', options.timeout ?? Duration.minutes(5), 1);
+  const interval = checkWholeSeconds(
+    path,
+    'interval',
+    options.interval ?? Duration.minutes(10),
+    'Duration.minutes(10)',
+    60,
+  );
+  const timeout = checkWholeSeconds(path, 'timeout', options.timeout ?? Duration.minutes(5), 'Duration.minutes(10)');
   const serviceAccountName =
     options.serviceAccountName && checkGitOpsName(path, 'serviceAccountName', options.serviceAccountName);
 
@@ -129,20 +134,6 @@ function healthCheckExpressions(health: ResourceHealth[]): any[] | undefined {
 
 function joinCel(checks: StatusCheck[], operator: '&&' | '||'): string {
   return checks.map(({ _cel }) => _cel).join(` ${operator} `);
-}
-
-function checkWholeSeconds(path: string, what: string, duration: Duration, minSeconds: number): number {
-  const seconds = duration.toSeconds({ integral: false });
-  if (!Number.isInteger(seconds) || seconds < minSeconds) {
-    refuse({
-      path,
-      what,
-      got: `${seconds} s`,
-      expected: `a whole number of seconds, at least ${minSeconds}`,
-      change: `write ${what}: ${nearestDurationCode(seconds, 'Duration.minutes(10)', minSeconds)}`,
-    });
-  }
-  return seconds;
 }
 
 /** Formats a duration for Go. */

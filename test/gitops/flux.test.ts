@@ -129,10 +129,7 @@ test('a Kafka resource of Strimzi that is still being created does not count as 
 });
 
 test.each([
-  [
-    { interval: Duration.seconds(30) },
-    'GitOpsTool.flux: interval: got 30 s, expected a whole number of seconds, at least 60',
-  ],
+  [{ interval: Duration.seconds(30) }, 'GitOpsTool.flux: interval: got 30 s, expected whole seconds, 60 or more'],
   [{ timeout: Duration.millis(500) }, 'GitOpsTool.flux: timeout: got 0.5 s'],
   [{ dependsOn: ['Cert Manager'] }, "dependsOn: got 'Cert Manager'"],
   [{ namespaceName: 'Flux' }, "namespaceName: got 'Flux'"],

@@ -2,9 +2,8 @@ import { Duration } from 'cdk8s';
 import { ISink } from './ends';
 import { checkExternalName } from './external';
 import { FlowClient, FlowConnection, SinkUse } from './flow-client';
-import { refuse } from '../guarantees/message';
 import { FlowDirection, FlowEnd } from '../plan';
-import { nearestDurationCode } from '../props/hint-code';
+import { checkWholeSeconds } from '../props/values';
 
 /**
  * Options of a transactional sink.
@@ -44,8 +43,11 @@ export class Sink implements ISink {
    */
   public static transactional(sink: ISink, options: TransactionOptions = {}): Sink {
     const path = 'Sink.transactional';
-    const transactionSeconds = resolveTimeoutSeconds(path, 'timeout', options.timeout);
-    const longestTransactionSeconds = resolveTimeoutSeconds(path, 'longestTimeout', options.longestTimeout);
+    const transactionSeconds =
+      options.timeout && checkWholeSeconds(path, 'timeout', options.timeout, 'Duration.minutes(15)');
+    const longestTransactionSeconds =
+      options.longestTimeout &&
+      checkWholeSeconds(path, 'longestTimeout', options.longestTimeout, 'Duration.minutes(15)');
     return Sink.wrap(sink, {
       end: FlowEnd.TRANSACTIONAL,
       transactionSeconds,
@@ -90,21 +92,4 @@ export class Sink implements ISink {
       }
     );
   }
-}
-
-function resolveTimeoutSeconds(path: string, what: string, duration?: Duration): number | undefined {
-  if (duration === undefined) return undefined;
-  const seconds = duration.toSeconds({
-    integral: false,
-  });
-  if (!Number.isInteger(seconds) || seconds < 1) {
-    refuse({
-      path,
-      what,
-      got: `${seconds} s`,
-      expected: 'a whole number of seconds, at least 1',
-      change: `write ${what}: ${nearestDurationCode(seconds, 'Duration.minutes(15)')}`,
-    });
-  }
-  return seconds;
 }

@@ -1,5 +1,5 @@
 import { PlatformOptions } from './options';
-import { AUTOSCALER_DRAIN_SECONDS, PlatformFacts, buildSitePlan, zoneHint } from './site';
+import { AUTOSCALER_DRAIN_SECONDS, buildSitePlan, PlatformFacts, resolveLetteredZone } from './site';
 import { refuse } from '../guarantees/message';
 import { SitePlan } from '../plan';
 import { suggestValidSpelling } from '../props/hint-code';
@@ -78,7 +78,7 @@ export function eksSite(props: EksProps): SitePlan {
       region,
       // The label contains the zone's name: the region and a letter. Local zones add a place (us-west-2-lax-1a).
       // https://docs.aws.amazon.com/eks/latest/userguide/create-node-pool.html (us-west-2a, us-west-2b)
-      zones: zones.map((zone) => resolveZoneLabel(zone, region, path)),
+      zones: zones.map((zone) => resolveLetteredZone(path, zone, region, region, /^([a-z]|-[-a-z0-9]*[a-z0-9])$/)),
       storageClass: props.storageClass,
       // EBS volumes: https://docs.aws.amazon.com/eks/latest/userguide/ebs-csi.html. Their classes can have any name;
       // these are common ones.
@@ -130,20 +130,4 @@ function loadBalancerAnnotations(scheme: string): Record<string, string> {
     'service.beta.kubernetes.io/aws-load-balancer-nlb-target-type': 'instance',
     'service.beta.kubernetes.io/aws-load-balancer-scheme': scheme,
   };
-}
-
-/** Returns the value of the zone label for a zone's letter or full name: `us-east-1a`. */
-function resolveZoneLabel(zone: string, region: string, path: string): string {
-  const name = /^[a-z]$/.test(zone) ? `${region}${zone}` : zone;
-  if (registerIfToken(zone) || registerIfToken(region)) return name;
-  if (!name.startsWith(region) || !/^([a-z]|-[-a-z0-9]*[a-z0-9])$/.test(name.slice(region.length))) {
-    refuse({
-      path,
-      what: 'zones',
-      got: `'${zone}'`,
-      expected: `a zone of ${region}, as its letter or its full name`,
-      change: zoneHint(zone, /(?<![a-z])[a-z]$/) ?? `write zones: ['${region}a', '${region}b', '${region}c']`,
-    });
-  }
-  return name;
 }

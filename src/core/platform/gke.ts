@@ -1,5 +1,5 @@
 import { PlatformOptions } from './options';
-import { AUTOSCALER_DRAIN_SECONDS, PlatformFacts, buildSitePlan, zoneHint } from './site';
+import { AUTOSCALER_DRAIN_SECONDS, buildSitePlan, PlatformFacts, resolveLetteredZone } from './site';
 import { refuse } from '../guarantees/message';
 import { SitePlan } from '../plan';
 import { GIB } from '../props/bytes';
@@ -78,7 +78,7 @@ export function gkeSite(props: GkeProps): SitePlan {
       platform: 'gke',
       region,
       // https://cloud.google.com/compute/docs/regions-zones: a zone's name is the region, a dash, and a letter
-      zones: zones.map((zone) => resolveZoneLabel(zone, region, path)),
+      zones: zones.map((zone) => resolveLetteredZone(path, zone, region, `${region}-`, /^[a-z0-9]+$/)),
       storageClass: props.storageClass ?? 'premium-rwo',
       // https://cloud.google.com/kubernetes-engine/docs/how-to/persistent-volumes/gce-pd-csi-driver,
       // https://cloud.google.com/filestore/docs/csi-driver
@@ -126,20 +126,4 @@ export function gkeSite(props: GkeProps): SitePlan {
     },
     props,
   );
-}
-
-/** Returns the value of the zone label for a zone's letter or full name: `us-central1-a`. */
-function resolveZoneLabel(zone: string, region: string, path: string): string {
-  const name = /^[a-z]$/.test(zone) ? `${region}-${zone}` : zone;
-  if (registerIfToken(zone) || registerIfToken(region)) return name;
-  if (!name.startsWith(`${region}-`) || !/^[a-z0-9]+$/.test(name.slice(region.length + 1))) {
-    refuse({
-      path,
-      what: 'zones',
-      got: `'${zone}'`,
-      expected: `a zone of ${region}, as its letter or its full name`,
-      change: zoneHint(zone, /(?<![a-z])[a-z]$/) ?? `write zones: ['${region}-a', '${region}-b', '${region}-c']`,
-    });
-  }
-  return name;
 }

@@ -14,10 +14,10 @@ import {
   StorageSitePlan,
 } from '../plan';
 import { withoutUndefined } from '../plan/absent';
-import { nearestDurationCode, suggestValidSpelling } from '../props/hint-code';
+import { suggestValidSpelling } from '../props/hint-code';
 import { isObjectName } from '../props/object-name';
 import { registerIfToken, hasToken } from '../props/tokens';
-import { formatValue } from '../props/values';
+import { checkWholeSeconds, formatValue } from '../props/values';
 
 /**
  * The standard node labels of Kubernetes.
@@ -97,16 +97,9 @@ export function buildSitePlan(facts: PlatformFacts, options: PlatformOptions): S
     )}`,
     path,
   );
-  const drainSeconds = drainLimit?.toSeconds({ integral: false }) ?? facts.drainSeconds;
-  if (drainSeconds !== undefined && !(Number.isInteger(drainSeconds) && drainSeconds > 0)) {
-    refuse({
-      path,
-      what: 'drainLimit',
-      got: `${drainSeconds} seconds`,
-      expected: 'a whole number of seconds, at least 1',
-      change: `write drainLimit: ${nearestDurationCode(drainSeconds, 'Duration.minutes(10)')}`,
-    });
-  }
+  const drainSeconds = drainLimit
+    ? checkWholeSeconds(path, 'drainLimit', drainLimit, 'Duration.minutes(10)')
+    : facts.drainSeconds;
   return {
     platform: facts.platform,
     ...(facts.region !== undefined && { region: facts.region }),
@@ -156,16 +149,7 @@ function resolveSpotNodes(
   platformNodes: InterruptibleSitePlan | undefined,
   { spotLabels, spotNotice }: PlatformOptions,
 ): InterruptibleSitePlan | undefined {
-  const seconds = spotNotice?.toSeconds({ integral: false });
-  if (seconds !== undefined && !(Number.isInteger(seconds) && seconds > 0)) {
-    refuse({
-      path,
-      what: 'spotNotice',
-      got: `${seconds} seconds`,
-      expected: 'a whole number of seconds, at least 1',
-      change: `write spotNotice: ${nearestDurationCode(seconds, 'Duration.seconds(30)')}`,
-    });
-  }
+  const seconds = spotNotice && checkWholeSeconds(path, 'spotNotice', spotNotice, 'Duration.seconds(30)');
   if (seconds !== undefined && !platformNodes && !spotLabels) {
     refuse({
       path,
@@ -186,6 +170,23 @@ function resolveSpotNodes(
 export function zoneHint(zone: string, shortName: RegExp): string | undefined {
   const [short] = shortName.exec(String(zone).trim().toLowerCase()) ?? [];
   return short && `write '${short}' instead, or correct the region`;
+}
+
+/**
+ * Returns the value of the zone label for a zone's letter or full name. `prefix` precedes the letter in that name, and
+ * `rest` matches all that can follow it.
+ */
+export function resolveLetteredZone(path: string, zone: string, region: string, prefix: string, rest: RegExp): string {
+  const name = /^[a-z]$/.test(zone) ? `${prefix}${zone}` : zone;
+  if (registerIfToken(zone) || registerIfToken(region)) return name;
+  if (name.startsWith(prefix) && rest.test(name.slice(prefix.length))) return name;
+  return refuse({
+    path,
+    what: 'zones',
+    got: `'${zone}'`,
+    expected: `a zone of ${region}, as its letter or its full name`,
+    change: zoneHint(zone, /(?<![a-z])[a-z]$/) ?? `write zones: ['${prefix}a', '${prefix}b', '${prefix}c']`,
+  });
 }
 
 /** Checks that zone labels are valid and unique. */

@@ -49,12 +49,26 @@ export function checkWholeNumber(path: string, what: string, value: number, min:
   return value;
 }
 
+/** Checks a whole number with two limits, such as a port. The hint has `suggested` for a smaller one. */
+export function checkInRange(
+  path: string,
+  what: string,
+  value: number,
+  min: number,
+  max: number,
+  suggested = min,
+): number {
+  if (Number.isInteger(value) && value >= min && value <= max) return value;
+  const change = `write ${formatPropCode(what, String(nearestWholeNumber(value, suggested, min, max)))}`;
+  return refuse({ path, what, got: formatValue(value), expected: `a whole number from ${min} to ${max}`, change });
+}
+
 /** Checks a duration, and returns its seconds. */
-export function checkWholeSeconds(path: string, what: string, duration: Duration, example: string): number {
+export function checkWholeSeconds(path: string, what: string, duration: Duration, example: string, min = 1): number {
   const seconds = duration.toSeconds({ integral: false });
-  if (!Number.isInteger(seconds) || seconds < 1) {
-    const change = `write ${formatPropCode(what, nearestDurationCode(seconds, example))}`;
-    refuse({ path, what, got: `${seconds} s`, expected: 'whole seconds, 1 or more', change });
+  if (!Number.isInteger(seconds) || seconds < min) {
+    const change = `write ${formatPropCode(what, nearestDurationCode(seconds, example, min))}`;
+    refuse({ path, what, got: `${seconds} s`, expected: `whole seconds, ${min} or more`, change });
   }
   return seconds;
 }

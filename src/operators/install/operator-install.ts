@@ -1,7 +1,8 @@
 import { Chart, Duration } from 'cdk8s';
 import { checkNamespaceName } from './watches';
 import { refuse } from '../../core/guarantees/message';
-import { nearestDurationCode, suggestValidSpelling } from '../../core/props/hint-code';
+import { suggestValidSpelling } from '../../core/props/hint-code';
+import { checkWholeSeconds } from '../../core/props/values';
 import { VENDOR_FOLDER } from '../vendor/release';
 
 /**
@@ -108,16 +109,8 @@ export class OperatorInstall {
    * @throws if `every` is not a whole number of seconds, 60 or more
    */
   public static flux(options: FluxInstallOptions = {}): OperatorInstall {
-    const everySeconds = (options.every ?? Duration.minutes(10)).toSeconds({ integral: false });
-    if (!Number.isInteger(everySeconds) || everySeconds < 60) {
-      refuse({
-        path: 'OperatorInstall.flux',
-        what: 'every',
-        got: `${everySeconds} seconds`,
-        expected: 'a whole number of seconds, at least 60',
-        change: `write every: ${nearestDurationCode(everySeconds, 'Duration.minutes(10)', 60)}`,
-      });
-    }
+    const { every = Duration.minutes(10) } = options;
+    const everySeconds = checkWholeSeconds('OperatorInstall.flux', 'every', every, 'Duration.minutes(10)', 60);
     return new OperatorInstall({ flux: { everySeconds } });
   }
 

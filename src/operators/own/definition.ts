@@ -10,6 +10,7 @@ import { Schema } from './schema';
 import { resolveStatusSchema } from './status';
 import type * as k8s from '../../core/manifests/k8s';
 import { KubeObject } from '../../core/manifests/kube-object';
+import { orNone } from '../../core/plan/absent';
 import { NO_PRUNE_ANNOTATIONS } from '../vendor/no-prune';
 
 /** A version with every default filled in. */
@@ -149,8 +150,8 @@ export function crdManifest(
         listKind,
         plural,
         singular,
-        shortNames: undefinedIfEmpty(shortNames),
-        categories: undefinedIfEmpty(categories),
+        shortNames: orNone(shortNames),
+        categories: orNone(categories),
       },
       scope,
       versions: versions.map(versionManifest),
@@ -201,13 +202,9 @@ function versionManifest({
       status: {},
       scale: scale && { ...scale },
     },
-    additionalPrinterColumns: undefinedIfEmpty(
+    additionalPrinterColumns: orNone(
       columns.map(({ wide, description, ...column }) => ({ ...column, description, priority: wide ? 1 : undefined })),
     ),
-    selectableFields: undefinedIfEmpty(selectableFields.map((jsonPath) => ({ jsonPath }))),
+    selectableFields: orNone(selectableFields.map((jsonPath) => ({ jsonPath }))),
   };
-}
-
-function undefinedIfEmpty<T>(items: T[]): T[] | undefined {
-  return items.length > 0 ? items : undefined;
 }

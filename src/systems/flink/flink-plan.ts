@@ -82,12 +82,12 @@ import {
 } from '../../core/plan';
 import { withoutUndefined } from '../../core/plan/absent';
 import { warnOfDiskLimit } from '../../core/platform/limits';
-import { GIB, MIB } from '../../core/props/bytes';
+import { GIB } from '../../core/props/bytes';
 import { checkImage } from '../../core/props/image';
 import { checkNoSecretInArguments } from '../../core/props/program';
 import { resolveDiskBytes, requestedCpuMillis, resolveResources, processMemory } from '../../core/props/resources';
 import { memberPlacement } from '../../workloads/cluster/members/placement';
-import { StreamRequest } from '../../workloads/stream/stream-request';
+import { localStateVolume, StreamRequest } from '../../workloads/stream/stream-request';
 
 /**
  * The plan of a Flink application: leaders (JobManagers), of which one is active and the others are standbys, and
@@ -455,26 +455,7 @@ function localRecoveryVolume(
       change: `remove localRecovery, or ${suggestState(site)}`,
     });
   }
-  const { size, storageClass } = localRecovery;
-  const bytes = size.toKibibytes() * 1024;
-  if (!(bytes >= GIB)) {
-    refuse({
-      path,
-      what: 'localRecovery.size',
-      got: `${bytes / MIB} MiB`,
-      expected: '1 GiB or more',
-      change: 'write localRecovery: { size: Size.gibibytes(50) }',
-    });
-  }
-  // the volume is not retained, because its state can be read from the store again
-  return {
-    name: 'work',
-    path: WORK_PATH,
-    bytes,
-    persistent: true,
-    retain: false,
-    storageClass,
-  };
+  return { name: 'work', path: WORK_PATH, ...localStateVolume(path, 'localRecovery', localRecovery) };
 }
 
 /** Returns the fields that leaders and workers have in common. */

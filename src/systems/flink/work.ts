@@ -1,6 +1,6 @@
 import { FlinkOptions } from './flink-options';
 import { refuse } from '../../core/guarantees/message';
-import { formatValue, checkWholeNumber } from '../../core/props/values';
+import { checkInRange, checkWholeNumber } from '../../core/props/values';
 
 /** KeyGroupRangeAssignment.UPPER_BOUND_MAX_PARALLELISM. */
 const MAX_KEY_GROUPS = 2 ** 15;
@@ -21,10 +21,11 @@ export interface WorkDistribution {
 
 /** Checks parallelism, key groups, slots and workers, also against each other. */
 export function resolveWorkDistribution(path: string, parallelism: number, options: FlinkOptions): WorkDistribution {
-  const maxParallelism = checkCountUpTo(
+  const maxParallelism = checkInRange(
     path,
     'maxParallelism',
     options.maxParallelism ?? DEFAULT_KEY_GROUPS,
+    1,
     MAX_KEY_GROUPS,
   );
   if (parallelism > maxParallelism) {
@@ -36,7 +37,7 @@ export function resolveWorkDistribution(path: string, parallelism: number, optio
       change: `write parallelism: ${maxParallelism}${parallelism > MAX_KEY_GROUPS ? '' : `, or write maxParallelism: ${Math.min(MAX_KEY_GROUPS, suggestedKeyGroups)} if there is no state yet`}`,
     });
   }
-  const slotsPerWorker = checkCountUpTo(path, 'slotsPerWorker', options.slotsPerWorker ?? 1, MAX_SLOTS);
+  const slotsPerWorker = checkInRange(path, 'slotsPerWorker', options.slotsPerWorker ?? 1, 1, MAX_SLOTS);
   const neededWorkers = Math.ceil(parallelism / slotsPerWorker);
   const workers = options.workers === undefined ? neededWorkers : checkWholeNumber(path, 'workers', options.workers, 1);
   if (workers < neededWorkers) {
@@ -49,15 +50,4 @@ export function resolveWorkDistribution(path: string, parallelism: number, optio
     });
   }
   return { parallelism, maxParallelism, slotsPerWorker, workers };
-}
-
-function checkCountUpTo(path: string, what: string, value: number, max: number): number {
-  if (Number.isSafeInteger(value) && value >= 1 && value <= max) return value;
-  return refuse({
-    path,
-    what,
-    got: formatValue(value),
-    expected: `a whole number from 1 to ${max}`,
-    change: `write ${what}: ${value > max ? max : 1}`,
-  });
 }

@@ -40,13 +40,12 @@ import {
   WorkloadPlan,
 } from '../../core/plan';
 import { dnsName } from '../../core/platform/network';
-import { GIB, MIB } from '../../core/props/bytes';
 import { checkImage } from '../../core/props/image';
 import { imageName, IMAGES } from '../../core/props/known-images';
 import { propertiesFile } from '../../core/props/properties-file';
 import { formatValue, checkWholeNumber } from '../../core/props/values';
 import { strippedScriptReader } from '../../core/script/script-folder';
-import { StreamRequest } from '../../workloads/stream/stream-request';
+import { localStateVolume, StreamRequest } from '../../workloads/stream/stream-request';
 
 const POD_PLACEHOLDER = '{cdk8s-data:pod}';
 /**
@@ -203,25 +202,7 @@ function zoneInitContainer(
 }
 
 function stateVolume(path: string, { volume = { size: Size.gibibytes(10) } }: KafkaStreamsOptions): VolumePlan {
-  const { size, storageClass } = volume;
-  const bytes = size.toKibibytes() * 1024;
-  if (!(bytes >= GIB)) {
-    refuse({
-      path,
-      what: 'volume.size',
-      got: `${bytes / MIB} MiB`,
-      expected: '1 GiB or more',
-      change: 'write volume: { size: Size.gibibytes(50) }',
-    });
-  }
-  return {
-    name: STATE_VOLUME,
-    path: STATE_PATH,
-    bytes,
-    persistent: true,
-    retain: false,
-    storageClass,
-  };
+  return { name: STATE_VOLUME, path: STATE_PATH, ...localStateVolume(path, 'volume', volume) };
 }
 
 /**

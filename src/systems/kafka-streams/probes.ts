@@ -2,8 +2,8 @@ import { WORKER } from './identity';
 import { KafkaStreamsHttpOptions } from './kafka-streams-options';
 import { refuse } from '../../core/guarantees/message';
 import { Audience, ProbePlan, ComponentPlan, UpdateStrategy } from '../../core/plan';
-import { nearestWholeNumber, suggestValidSpelling } from '../../core/props/hint-code';
-import { formatValue } from '../../core/props/values';
+import { suggestValidSpelling } from '../../core/props/hint-code';
+import { checkInRange, formatValue } from '../../core/props/values';
 
 const URL_PATH = /^\/\S*$/;
 
@@ -21,15 +21,7 @@ export function resolveProbes(
 ): Pick<ComponentPlan, 'ports' | 'readinessProbe' | 'livenessProbe' | 'update'> {
   const updateWithoutProbe = { strategy: UpdateStrategy.ROLLING_UPDATE, minReadySeconds: MIN_READY_SECONDS };
   if (http === undefined) return { ports: [], update: updateWithoutProbe };
-  if (!Number.isInteger(http?.port) || http.port < 1 || http.port > 65535) {
-    refuse({
-      path,
-      what: 'http.port',
-      got: formatValue(http?.port),
-      expected: 'a whole number from 1 to 65535',
-      change: `write http: { port: ${nearestWholeNumber(http?.port ?? http, 8080, 1, 65535)} }`,
-    });
-  }
+  checkInRange(path, 'http.port', http.port, 1, 65535, 8080);
   const readiness = resolveHttpProbe(path, http, 'readinessPath', 2, 3);
   const liveness = resolveHttpProbe(path, http, 'livenessPath', 10, 12);
   return {

@@ -1,6 +1,6 @@
 import { refuse } from '../../core/guarantees/message';
 import { ExposureType, ExposurePlan } from '../../core/plan';
-import { formatValue } from '../../core/props/values';
+import { checkInRange, formatValue } from '../../core/props/values';
 import {
   DNS_NAME,
   extractHostName,
@@ -80,15 +80,7 @@ export class PostgresExternalAccess {
     const path = 'PostgresExternalAccess.nodePort';
     const { nodePort } = options;
     const host = checkHost(path, options.host);
-    if (!Number.isInteger(nodePort) || nodePort < MIN_NODE_PORT || nodePort > MAX_NODE_PORT) {
-      refuse({
-        path,
-        what: 'nodePort',
-        got: formatValue(nodePort),
-        expected: `a whole number from ${MIN_NODE_PORT} to ${MAX_NODE_PORT}`,
-        change: `write nodePort: ${MIN_NODE_PORT}`,
-      });
-    }
+    checkInRange(path, 'nodePort', nodePort, MIN_NODE_PORT, MAX_NODE_PORT);
     return new PostgresExternalAccess({
       type: ExposureType.NODE_PORT,
       host,

@@ -32,10 +32,9 @@ import { refuse } from '../../core/guarantees/message';
 import { addValidation } from '../../core/guarantees/validation';
 import { Failure } from '../../core/plan';
 import { dnsName } from '../../core/platform/network';
-import { nearestWholeNumber } from '../../core/props/hint-code';
 import { withResolvedTokens } from '../../core/props/resolve-tokens';
 import { resolveResources } from '../../core/props/resources';
-import { formatValue } from '../../core/props/values';
+import { checkInRange } from '../../core/props/values';
 import { markAsDevelopment } from '../../render/neighbours';
 import { ClusterUsers } from '../../workloads/cluster/clients/cluster-users';
 import { SECRETS_TASK } from '../../workloads/cluster/clients/connection-secrets';
@@ -288,16 +287,7 @@ function databaseCount({ config }: ValkeyOptions): number {
 }
 
 function checkLogin(path: string, { database = 0, passwordOnly }: ValkeyConnectOptions, options: ValkeyOptions): void {
-  const databases = databaseCount(options);
-  if (!Number.isInteger(database) || database < 0 || database >= databases) {
-    refuse({
-      path,
-      what: 'database',
-      got: formatValue(database),
-      expected: `a whole number from 0 to ${databases - 1}`,
-      change: `write database: ${nearestWholeNumber(database, 0, 0, databases - 1)}`,
-    });
-  }
+  checkInRange(path, 'database', database, 0, databaseCount(options) - 1);
   if (passwordOnly && !options.acceptsPasswordOnly) {
     refuse({
       path,

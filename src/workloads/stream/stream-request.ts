@@ -1,16 +1,20 @@
+import type { Size } from 'cdk8s';
 import { SavepointRequest } from './savepoint';
 import { FlowDatabase } from '../../core/flow/flow-database';
 import { FlowServer } from '../../core/flow/flow-server';
+import { refuse } from '../../core/guarantees/message';
 import { MetricsRequest } from '../../core/metrics/metrics';
 import {
   AcceptedRisk,
   ConfigMapMountPlan,
   FlowPlan,
-  PodOptions,
   GuaranteeFacts,
+  PodOptions,
   SecretMountPlan,
   SitePlan,
+  VolumePlan,
 } from '../../core/plan';
+import { GIB, MIB } from '../../core/props/bytes';
 import { StoreRequest, StoreUse } from '../../core/store/store';
 
 /** A validated declaration with all defaults filled in. An application creates a plan from it. */
@@ -91,4 +95,16 @@ export interface StreamRequest {
   readonly maxLagSeconds?: number;
   /** Rules that may be violated. */
   readonly acceptedRisks: AcceptedRisk[];
+}
+
+/** Returns the volume for the local state of a worker. It is not retained, because that state can be read again. */
+export function localStateVolume(
+  path: string,
+  prop: string,
+  { size, storageClass }: { readonly size: Size; readonly storageClass?: string },
+): Omit<VolumePlan, 'name' | 'path'> {
+  const bytes = size.toKibibytes() * 1024;
+  if (bytes >= GIB) return { bytes, persistent: true, retain: false, storageClass };
+  const change = `write ${prop}: { size: Size.gibibytes(50) }`;
+  return refuse({ path, what: `${prop}.size`, got: `${bytes / MIB} MiB`, expected: '1 GiB or more', change });
 }

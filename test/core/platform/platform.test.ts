@@ -40,7 +40,7 @@ describe('special nodes', () => {
       'Platform.onPrem: spotNotice: got 90 seconds, expected spotLabels too, because the platform has no known spot nodes',
     );
     expect(() => Platform.gke({ region: 'us-central1', spotNotice: Duration.seconds(0) })).toThrow(
-      'Platform.gke: spotNotice: got 0 seconds, expected a whole number of seconds, at least 1',
+      'Platform.gke: spotNotice: got 0 s, expected whole seconds, 1 or more',
     );
     expect(Platform.onPrem({ spotLabels: karpenter })._toSite().interruptible).toEqual({ labels: karpenter });
   });
@@ -280,12 +280,12 @@ describe('a platform', () => {
     [
       'a drain limit of 0 seconds',
       () => Platform.onPrem({ drainLimit: Duration.seconds(0) }),
-      'Platform.onPrem: drainLimit: got 0 seconds, expected a whole number of seconds, at least 1\n  fix: drainLimit: Duration.minutes(10)',
+      'Platform.onPrem: drainLimit: got 0 s, expected whole seconds, 1 or more\n  fix: drainLimit: Duration.minutes(10)',
     ],
     [
       'a drain limit of half a second',
       () => Platform.onPrem({ drainLimit: Duration.millis(500) }),
-      'drainLimit: got 0.5 seconds',
+      'drainLimit: got 0.5 s',
     ],
   ];
 

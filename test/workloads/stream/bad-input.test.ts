@@ -203,7 +203,7 @@ describe('a declaration is refused with', () => {
     [
       'a transaction of half a second',
       () => Sink.transactional(Sink.external('ledger'), { timeout: Duration.millis(500) }),
-      'Sink.transactional: timeout: got 0.5 s, expected a whole number of seconds, at least 1',
+      'Sink.transactional: timeout: got 0.5 s, expected whole seconds, 1 or more',
     ],
     [
       'an exporter that Flink does not need',

@@ -14,6 +14,7 @@ import { permittedLabelValues } from '../../../core/manifests/node-selection';
 import { at, asMaps, scalarText } from '../../../core/manifests/value';
 import { CLOUD_ANNOTATION } from '../../../render/builtin/annotations/declared-cloud';
 import { isLibraryObject } from '../../../render/builtin/library-objects';
+import { COMPONENT_LABEL, INSTANCE_LABEL, NAME_LABEL } from '../../../render/builtin/names';
 import { CostItem, DataFacts, DeclaredCloud, PodUsage, sum, UncountedObject, Usage } from '../../../support/cost/model';
 import { claimUsage, readPodUsage, WorkloadUsage } from '../../../support/cost/pods';
 import { Inventory } from '../../../support/model/read/inventory';
@@ -29,10 +30,6 @@ import { asOwner, Owner, ownerOf } from '../../repository/delivery/owner';
 import { Environment, Repository, STAGE_FOLDER } from '../../repository/model';
 import { formatObstacle } from '../../repository/obstacle';
 import { originsOf } from '../../repository/source-locations';
-
-const [INSTANCE_LABEL, NAME_LABEL, COMPONENT_LABEL] = ['instance', 'name', 'component'].map(
-  (name) => `app.kubernetes.io/${name}`,
-);
 
 /** Kinds that have pods, in the groups that are known to hold no data. */
 const KINDS_WITH_PODS = /(Job|Application|Rollout|Workflow|Notebook|Collector|Kibana|Pooler|KafkaNodePool|Run)$/;

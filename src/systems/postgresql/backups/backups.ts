@@ -3,8 +3,7 @@ import { UPLOAD_SECONDS, MIN_ARCHIVE_TIMEOUT_SECONDS } from './archive-times';
 import { snapshotPlan } from './snapshots';
 import { refuse } from '../../../core/guarantees/message';
 import { BackupPlan, GuaranteeFacts, WorkloadPlan } from '../../../core/plan';
-import { nearestWholeNumber } from '../../../core/props/hint-code';
-import { formatValue } from '../../../core/props/values';
+import { checkInRange } from '../../../core/props/values';
 import { majorOf } from '../../../core/props/version';
 import { backupBytesPerSecond, DAY, fullCopyBackupPlan } from '../../../workloads/cluster/backups';
 import { withDrill } from '../../../workloads/cluster/drill';
@@ -69,15 +68,7 @@ function checkParallelWalUploads({ path, operatorName }: PlanRequest, options: P
       change: 'remove parallelWalUploads',
     });
   }
-  if (!Number.isInteger(count) || count < 1 || count > MAX_PARALLEL_WAL_UPLOADS) {
-    refuse({
-      path,
-      what,
-      got: formatValue(count),
-      expected: `a whole number from 1 to ${MAX_PARALLEL_WAL_UPLOADS}`,
-      change: `write backup: { parallelWalUploads: ${nearestWholeNumber(count, 4, 1, MAX_PARALLEL_WAL_UPLOADS)} }`,
-    });
-  }
+  checkInRange(path, what, count, 1, MAX_PARALLEL_WAL_UPLOADS, 4);
 }
 
 /**

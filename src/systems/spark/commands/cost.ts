@@ -6,6 +6,7 @@
 import { readYaml } from '../../../core/manifests/read/yaml';
 import { at, Fields, asMap, asMaps, scalarText } from '../../../core/manifests/value';
 import { withoutUndefined } from '../../../core/plan/absent';
+import { MIB } from '../../../core/props/bytes';
 import { PodUsage } from '../../../support/cost/model';
 import {
   AUTOSCALER_GAP,
@@ -19,7 +20,6 @@ import {
 import { containerCommandLine } from '../../../support/model/read/setting-sources';
 import { parseCount } from '../../../support/model/read/workload';
 
-const MIB = 2 ** 20;
 const MIN_OVERHEAD_BYTES = 384 * MIB;
 
 export const SPARK_USAGE: readonly UsageReader[] = [

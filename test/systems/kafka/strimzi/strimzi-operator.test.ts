@@ -407,7 +407,7 @@ describe('the operator is refused', () => {
       "project: got '', expected the name of an Argo CD project",
     );
     expect(() => OperatorInstall.flux({ every: Duration.seconds(5) })).toThrow(
-      'every: got 5 seconds, expected a whole number of seconds, at least 60',
+      'every: got 5 s, expected whole seconds, 60 or more',
     );
   });
 });
