@@ -18,8 +18,8 @@ export const PLACEMENT_NODE_SIZE: RuleDefinition = {
       problem: (pod, { site }) =>
         `each ${pod.name} pod requests ${formatCpuAndMemory(pod)}, so it stays pending: the nodes have ${site.nodeSizes!.map(formatCpuAndMemory).join(', or ')}`,
       inProps: ({ name }) => [fix`request less for each ${name} pod`],
-      inPlatform: ({ cpuMillis, memoryBytes }) => [
-        fix`add a node of at least { cores: ${Math.ceil(cpuMillis / 1000) || 1}, memory: Size.gibibytes(${Math.ceil(memoryBytes / 2 ** 30)}) } to nodeSizes of the platform`,
+      inPlatform: (_, { components }) => [
+        fix`add a node of at least ${nodeSizeCode(components)} to nodeSizes of the platform`,
       ],
     }),
   ],
@@ -31,4 +31,12 @@ function podRequests({ name, resources: { cpuMillis = 0, memoryRequestBytes, mem
 
 function formatCpuAndMemory({ cpuMillis, memoryBytes }: NodeSizePlan): string {
   return `${formatCount(cpuMillis / 1000, 'core')} and ${formatMiBOrGiB(memoryBytes)}`;
+}
+
+/** Returns the code of a size on which a pod of each component fits. */
+function nodeSizeCode(components: ComponentPlan[]): string {
+  const pods = components.map(podRequests);
+  const cores = Math.max(1, ...pods.map(({ cpuMillis }) => Math.ceil(cpuMillis / 1000)));
+  const gibibytes = Math.max(...pods.map(({ memoryBytes }) => Math.ceil(memoryBytes / 2 ** 30)));
+  return `{ cores: ${cores}, memory: Size.gibibytes(${gibibytes}) }`;
 }
