@@ -18,7 +18,7 @@
 set -euo pipefail
 shopt -s inherit_errexit
 
-readonly NAME=$SECRET REFUSED=70 LABELS='"labels":{"app.kubernetes.io/managed-by":"cdk8s-data"}'
+readonly NAME=${SECRET:?} KEYS=${KEYS:?} REFUSED=70 LABELS='"labels":{"app.kubernetes.io/managed-by":"cdk8s-data"}'
 files=$(dirname "${BASH_SOURCE[0]}")
 # shellcheck source=openssl-api.sh
 . "$files/openssl-api.sh"

@@ -4,7 +4,7 @@
 # Environment:
 #   DATABASES  `<prefix>:<origin>` for each database. The variables of its grant begin with the prefix. The origin is
 #              `new` if the program has created it empty, `inherited` if it may have come with data, or `replica` at a replica site, which admits no login
-# shellcheck disable=SC2154 # generate-keys.sh sets fingerprints, missing and version
+# shellcheck disable=SC2153,SC2154 # generate-keys.sh sets NAME, fingerprints, missing and version
 
 : "${PAUSE_SECONDS:=2}"
 readonly TABLE=cdk8s_data_keys.fingerprints
