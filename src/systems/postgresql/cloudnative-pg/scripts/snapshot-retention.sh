@@ -10,7 +10,7 @@ set -euo pipefail
 # shellcheck source=../../../../render/builtin/scripts/openssl-api.sh
 . "${BASH_SOURCE%/*}/openssl-api.sh"
 
-readonly SNAPSHOTS=/apis/snapshot.storage.k8s.io/v1/namespaces/$api_namespace/volumesnapshots?labelSelector=${SELECTOR:?}
+readonly SNAPSHOTS="/apis/snapshot.storage.k8s.io/v1/namespaces/$api_namespace/volumesnapshots?labelSelector=${SELECTOR:?}"
 readonly BACKUPS=/apis/postgresql.cnpg.io/v1/namespaces/$api_namespace/backups
 readonly BACKUP_LABEL=cnpg.io/backupName
 
