@@ -1,5 +1,5 @@
-import { Duration } from 'cdk8s';
-import { Metrics, Scrape } from '../../../src';
+import { Duration, Testing } from 'cdk8s';
+import { KafkaCluster, KafkaClusterProps, Metrics, Scrape } from '../../../src';
 
 const image = 'registry.example.com/jmx-exporter-agent:1.6.0';
 
@@ -77,3 +77,9 @@ test.each([0, 61, 0.5])(
     );
   },
 );
+
+test('the hint for a mistyped metrics has the exporter that every system takes', () => {
+  const props = { metrics: true } as unknown as KafkaClusterProps;
+
+  expect(() => new KafkaCluster(Testing.chart(), 'events', props)).toThrow(/fix: metrics: Metrics\.ofSystem\(\)$/m);
+});
