@@ -130,7 +130,7 @@ test('the alerts read the exporter of each renderer, and fire at half of the log
   const rules = (db?: Captured['db']): any[] =>
     objects({ db }).find('PrometheusRule', 'db-captures').spec.groups[0].rules;
   const behind = (db?: Captured['db']) => rules(db).find(({ alert }) => alert === 'PostgresCaptureBehind').expr;
-  expect(behind()).toMatch(new RegExp(`\\(pg_replication_slots_pg_wal_lsn_diff.* > ${12.5 * 1024 ** 3}$`));
+  expect(behind()).toMatch(new RegExp(`\\(pg_replication_slots_pg_wal_lsn_diff.* > 0.5 \\* ${25 * 1024 ** 3}$`));
   expect(behind(STANDBYS)).toContain('cnpg_pg_replication_slots_pg_wal_lsn_diff');
   expect(
     [rules(), rules(STANDBYS)].map((all) => all.some(({ alert }) => alert === 'PostgresCaptureNotCopied')),
