@@ -46,7 +46,11 @@ const UNAFFECTED: readonly [role: RegExp, reason: string][] = [
   [/ ConfigMap \S+-access-record$/, 'only the commands access and check read it'],
   [/ ConfigMap @-\w+-current$/, 'without it, the newest Job counts as the declared one'],
   [/ Job @-(passwords-#|users-#|generate-#|wait)$/, 'it has completed; a missing Secret of it is named'],
-  [/ NetworkPolicy @-(backup-age|captures|drill|heartbeat|restart|reaper)$/, 'it only refuses connections to a helper'],
+  [/ Job @-keep-#$/, 'it has completed, and its CronJob does the same'],
+  [
+    / NetworkPolicy @-(backup-age|captures|drill|heartbeat|keep|restart|reaper)$/,
+    'it only refuses connections to a helper',
+  ],
   [
     /^(spark|jax|pytorch|tensorflow|kafka-streams|cache-operator) NetworkPolicy/,
     'its pods then accept all connections',
