@@ -87,7 +87,7 @@ export const DECLARED_LIMITS: readonly DeclaredLimit[] = [
     'spec.interval',
     'pattern',
     () => flux(Duration.millis(60_500)),
-    'every: got 60.5 seconds, expected a whole number of seconds',
+    'every: got 60.5 s, expected whole seconds',
   ),
   rule(
     'HelmRelease',
@@ -102,7 +102,7 @@ export const DECLARED_LIMITS: readonly DeclaredLimit[] = [
   ...never('OCIRepository', OURS, 'required', 'spec'),
   ...never('OCIRepository', OURS, 'enum', 'spec.layerSelector.operation'),
   ...never('OCIRepository', 'the address comes from the catalogue', 'pattern', 'spec.url'),
-  told('OCIRepository', 'spec.interval', 'pattern', () => flux(Duration.millis(60_500)), 'every: got 60.5 seconds'),
+  told('OCIRepository', 'spec.interval', 'pattern', () => flux(Duration.millis(60_500)), 'every: got 60.5 s,'),
 
   ...never('Kustomization', OURS, 'required', 'spec', 'spec.sourceRef'),
   ...never('Kustomization', OURS, 'enum', 'spec.deletionPolicy'),

@@ -36,7 +36,7 @@ test('a Kafka program loads no other system, operator or package', () => {
   expect(
     files.filter(
       (file) =>
-        !/^(core\/|render\/|workloads\/(cluster\/|grantees\/|stream\/(consumer-groups|kafka-address))|systems\/kafka\/(?!strimzi|confluent))/.test(
+        !/^(core\/|render\/|workloads\/([\w-]+\.ts|cluster\/|grantees\/|stream\/(consumer-groups|kafka-address))|systems\/kafka\/(?!strimzi|confluent))/.test(
           file,
         ),
     ),

@@ -61,7 +61,7 @@ test.each<[string, (chart: Chart) => unknown, RegExp]>([
   ['no key', (chart) => addKeys(chart, { keys: {} }), /at least one key/],
   ['a key with a space', (chart) => addKeys(chart, { keys: { 'a b': RandomValue.hex(32) } }), /letters, digits/],
   ['a short value', () => RandomValue.hex(4), /RandomValue\.hex\(32\)/],
-  ['a name that is no name', (chart) => addKeys(chart, { secretName: "it's" }), /"it-s"/],
+  ['a name that is no name', (chart) => addKeys(chart, { secretName: "it's" }), /secretName: 'it-s'/],
   [
     'a value in abandonedKeys',
     (chart) => addKeys(chart, { abandonedKeys: ['hunter2'] }),
@@ -111,9 +111,11 @@ function program({ reads = 'fernet-key', ...props }: Program = {}): KubeObject[]
     const { secret } = addKeys(chart, props);
     const web = new Deployment(chart, 'web', { metadata: { name: 'web' }, containers: [{ image }] });
     const { env } = web.containers[0];
-    if (reads === 'whole') env.copyFrom(Env.fromSecret(secret));
-    else if (reads !== 'nothing')
+    if (reads === 'whole') {
+      env.copyFrom(Env.fromSecret(secret));
+    } else if (reads !== 'nothing') {
       env.addVariable('K', reads === 'literal' ? EnvValue.fromValue('hunter2') : secret.envValue(reads));
+    }
   });
 }
 

@@ -22,13 +22,13 @@ export type Repair = (named: Reported) => Promise<unknown>;
 export interface Accident {
   /** Its row in the proof. */
   readonly event: string;
-  begin(scene: Scene): Promise<Repair>;
   /** The first problem, with its next step after `->`. */
   readonly cause: RegExp;
   /** A problem that is reported to a user who may not run `kubectl exec`, if the servers log the cause. */
   readonly logged?: RegExp;
   /** Whether it ends at once, so that only the record of a recent crash shows it. */
   readonly isPast?: boolean;
+  begin(scene: Scene): Promise<Repair>;
 }
 
 export interface AccidentTarget extends Target {

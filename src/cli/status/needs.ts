@@ -19,6 +19,7 @@ import {
   objectNameOf,
 } from '../../core/manifests/kube-object';
 import { groupByKeys, memoize } from '../../core/manifests/lookups';
+import { readReferences } from '../../core/manifests/references';
 import { asMaps, at } from '../../core/manifests/value';
 import { BACKUP_TASK, DRILL_TASK } from '../../render/backup-schedules';
 import { RISKS_ANNOTATION } from '../../render/builtin/annotations/accepted-risks';
@@ -28,7 +29,6 @@ import { INSTANCE_LABEL } from '../../render/builtin/names';
 import { NeededObject } from '../../support/model/live';
 import { isConditionTrue, resourceHealth } from '../../support/model/read/health';
 import { Inventory } from '../../support/model/read/inventory';
-import { readReferences } from '../../core/manifests/references';
 import { selectorMatches, toLabels } from '../../support/model/read/selectors';
 import { readDeclaredGuarantees } from '../model/read/declared-guarantees';
 

@@ -10,13 +10,13 @@ import { jobState, failedOrPendingJobProblems, longRunningJobProblems } from './
 import { formatCount } from '../../core/guarantees/words';
 import { KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
 import { groupByKeys } from '../../core/manifests/lookups';
+import { readReferences } from '../../core/manifests/references';
 import { at } from '../../core/manifests/value';
 import { maxCronIntervalSeconds } from '../../core/props/schedule';
 import { BACKUP_TASK, DRILL_TASK } from '../../render/backup-schedules';
 import { isLibraryObject } from '../../render/builtin/library-objects';
 import { COMPONENT_LABEL } from '../../render/builtin/names';
 import { BackupRun, Backups, LiveDefinition } from '../../support/model/live';
-import { readReferences } from '../../core/manifests/references';
 import { formatShortList } from '../../support/model/words';
 import { readJobListVariable } from '../model/read/created-secrets';
 import { isKeysJob } from '../model/read/generated-secrets';

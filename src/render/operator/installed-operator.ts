@@ -18,8 +18,8 @@ export interface IInstalledOperator {
   /**
    * @param path the path of the caller, for the message
    * @param kubernetesMinor 34 for 1.34
-   * @throws if the operator does not watch the namespace, in which it would ignore custom resources, or does not support
-   * the version of Kubernetes
+   * @throws if the operator does not watch the namespace, in which it would ignore custom resources, or does not
+   * support the version of Kubernetes
    * @internal
    */
   _checkUsable(path: string, namespaceName: string, kubernetesMinor?: number): void;

@@ -19,7 +19,6 @@ import {
 } from './metrics';
 import { Rule } from '../../core/guarantees/rule';
 import { lastKnownQuery, manualPageUrl, THRESHOLD, WAIT, withRunbooks } from '../../core/metrics/alerts';
-import { MIN_FREE_CASSANDRA_VOLUME_RATIO } from '../../core/metrics/thresholds';
 import {
   javaAgentOption,
   AgentSetup,
@@ -29,6 +28,7 @@ import {
   JMX_EXPORTER_PORT,
 } from '../../core/metrics/jmx-exporter';
 import { MetricsRequest } from '../../core/metrics/metrics';
+import { MIN_FREE_CASSANDRA_VOLUME_RATIO } from '../../core/metrics/thresholds';
 import {
   AlertPlan,
   AlertSeverity,

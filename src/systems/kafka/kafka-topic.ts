@@ -97,10 +97,10 @@ export interface TopicContext {
   readonly longestTransactionSeconds: number;
   /** Whether sinks must assume that the cluster can lose acknowledged writes. */
   readonly losesWrites: boolean;
-  /** Connects a workload to the cluster, and returns its user. */
-  connectWorkload(workload: IConstruct, options: KafkaGrantOptions & { permits: string }, group?: string): KafkaUser;
   /** Adds the alert for the group of a grant. Undefined if the cluster has no metrics. */
   readonly monitorGroup?: (workload: IConstruct, topic: string, options: KafkaConsumeOptions) => void;
+  /** Connects a workload to the cluster, and returns its user. */
+  connectWorkload(workload: IConstruct, options: KafkaGrantOptions & { permits: string }, group?: string): KafkaUser;
   /** Returns the client of a stream processor, which is shared by all topics of the cluster. */
   clientOf(client: FlowClient): KafkaFlowClient;
 }

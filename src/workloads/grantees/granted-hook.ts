@@ -42,10 +42,10 @@ const WITH_LAYOUT = 'and deploy both with a GitOpsLayout';
 /** What a hook needs. */
 interface HookNeed {
   readonly what: string;
-  /** Whether the hook's own Application may apply it. */
-  isInSameSync(): boolean;
   /** The fix that lets the hook run before the other workloads. */
   readonly toKeepOrder: string;
+  /** Whether the hook's own Application may apply it. */
+  isInSameSync(): boolean;
 }
 
 /** For each chart of a `GitOpsLayout`, whether its tool runs hooks. */
@@ -76,8 +76,9 @@ export function unblockHooksThatRead(generator: IConstruct, secretName: string, 
     const chart = Chart.of(generator);
     const hooks = generator.node.root.node.findAll().filter(ApiObject.isApiObject).filter(isHook);
     for (const hook of hooks.filter(({ metadata }) => (metadata.namespace ?? namespaceName) === namespaceName)) {
-      if (!readReferences(hook.toJson().spec).some(({ kind, name }) => kind === 'Secret' && name === secretName))
+      if (!readReferences(hook.toJson().spec).some(({ kind, name }) => kind === 'Secret' && name === secretName)) {
         continue;
+      }
       unblockHook(hook, {
         what: `the Job that generates the Secret ${secretName}`,
         isInSameSync: () => !runsHooks.has(hook.chart) || (runsHooks.get(chart) === true && hook.chart === chart),

@@ -2,8 +2,8 @@ import { App, Chart, Testing } from 'cdk8s';
 import { hoursAgo } from './fake-cluster';
 import { Platform } from '../../../src';
 import { KubeObject } from '../../../src/core/manifests/kube-object';
-import { Fields } from '../../../src/core/manifests/value';
 import { readReferences } from '../../../src/core/manifests/references';
+import { Fields } from '../../../src/core/manifests/value';
 import { node } from '../model/running';
 
 export const ZONES = ['zone-a', 'zone-b', 'zone-c'];

@@ -1,9 +1,9 @@
 // Derives the objects of a healthy cluster from manifests, with those that controllers and operators add.
 import { findSystems } from '../../../src/cli/model/read/find';
 import { groupKindOf, KubeObject } from '../../../src/core/manifests/kube-object';
+import { readReferences } from '../../../src/core/manifests/references';
 import { asMaps, Fields } from '../../../src/core/manifests/value';
 import { Inventory } from '../../../src/support/model/read/inventory';
-import { readReferences } from '../../../src/core/manifests/references';
 import { FakeCluster, hoursAgo } from '../cluster/fake-cluster';
 import { condition, installed, readyPod, stored, withSecrets } from '../cluster/installed';
 

@@ -46,7 +46,7 @@ test('the limit of the main container covers an ephemeral data volume', () => {
   );
   expect([server.requests, server.limits, proxy.limits].map((quantities) => quantities['ephemeral-storage'])).toEqual([
     '512Mi',
-    '4608Mi',
+    '4609Mi', // with the copy of the settings
     '512Mi',
   ]);
 });

@@ -122,7 +122,7 @@ test.each<[() => unknown, string]>([
   [() => kafka({ config: { 'log.retention.days': '3' } }), "'log.retention.ms': '259200000'"],
   [() => postgres({ config: { shared_buffers: '256Mi' } }), "fix: shared_buffers: '256MB'"],
   [() => postgres({ config: { statement_timeout: '5m' } }), "fix: statement_timeout: '5min'"],
-  [() => valkey({ config: { appendfsync: 'Always' } }), "fix: write 'appendfsync': 'always'"],
+  [() => valkey({ config: { appendfsync: 'Allways' } }), "fix: write 'appendfsync': 'always'"],
   [() => cassandra({ jvmOptions: ['-Xmx6g'] }), 'fix: heap: Size.gibibytes(6)'],
   // names from other tools
   [() => kafka({ resources: { limits: { memory: '12Gi' } } }), 'memory: { limit: Size.gibibytes(12) }'],

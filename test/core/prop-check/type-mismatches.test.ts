@@ -67,6 +67,11 @@ function exportedCalls(): [CallShape, (...args: unknown[]) => unknown][] {
     });
 }
 
+function inCollection(type: string, value: unknown): unknown {
+  if (type.endsWith('{}')) return { key: value };
+  return type.endsWith('[]') ? [value] : value;
+}
+
 /** Returns each parameter, and each prop of each struct that a call takes at any depth. */
 function allTargets(): { targets: Target[]; structs: Set<string> } {
   const targets: Target[] = exportedCalls().flatMap(([{ takes = {} }, call]) =>
@@ -79,7 +84,7 @@ function allTargets(): { targets: Target[]; structs: Set<string> } {
   );
   const structs = new Set<string>();
   for (const { type, call } of targets) {
-    const struct = type.replace('[]', '');
+    const struct = type.replace(/\[]|{}/, '');
     if (!(struct in shapes.structs) || structs.has(struct)) continue;
     structs.add(struct);
     for (const [name, propType] of Object.entries(shapes.structs[struct])) {
@@ -87,7 +92,7 @@ function allTargets(): { targets: Target[]; structs: Set<string> } {
       targets.push({
         name,
         type: propType,
-        call: (value) => call(type === struct ? withProp(value) : [withProp(value)]),
+        call: (value) => call(inCollection(type, withProp(value))),
       });
     }
   }
@@ -114,7 +119,7 @@ test.each(Object.entries(KINDS))(
     const missed = mistyped.flatMap(({ name, type, call }, index) => {
       const [error] = errorOf(() => call(values[index])).split('\n\n');
       // An object with other keys is refused by their names.
-      const isRefused = new RegExp(`\\b${name}(\\[.*\\])?: got |\\bkiwi: .*no such prop`).test(error);
+      const isRefused = new RegExp(`\\b${name}(\\[.*\\]|\\.kiwi)?: got |\\bkiwi: .*no such prop`).test(error);
       return isRefused ? [] : [`${name} (${type}): ${error}`];
     });
     expect(missed).toEqual([]);

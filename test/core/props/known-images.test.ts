@@ -1,8 +1,9 @@
 import { readdirSync, readFileSync } from 'fs';
 import { join } from 'path';
+import { Deployment } from 'cdk8s-plus-27';
 import { namesOf } from '../../../build/images/tags';
 import { imagesMarkdown } from '../../../build/images-md';
-import { Metrics, ValkeyCluster, ValkeyVersion } from '../../../src';
+import { KafkaCluster, Metrics, ValkeyCluster, ValkeyVersion } from '../../../src';
 import { listImages } from '../../../src/cli/images/list-images';
 import { IMAGES, KnownImage } from '../../../src/core/props/known-images';
 import { chartOn, collectWarnings, DECLARATIONS, KINDS, manifestsOf, postgres } from '../platform/stack';
@@ -24,6 +25,9 @@ function withOptions(): any[] {
   postgres(chart, {}, { metrics });
   new ValkeyCluster(chart, 'cache', { version: ValkeyVersion.V8, replicas: 3, metrics });
   DECLARATIONS.kafka(chart, {}, { metrics: Metrics.jmxExporter(), kafkactl: {} });
+  const kafka = chart.node.children.find((child) => child instanceof KafkaCluster)!;
+  const worker = new Deployment(chart, 'worker', { containers: [{ image: 'registry.example.com/worker:1' }] });
+  kafka.addTopic('work', { partitions: 1 }).grantConsume(worker, { group: 'worker' });
   return chart.toJson();
 }
 

@@ -15,6 +15,7 @@ const OF_ADMIN = [
   'events',
   'jobs',
   'leases',
+  'namespaces',
   'persistentvolumeclaims',
   'pods',
   'pods/log',

@@ -81,7 +81,7 @@ describe.each([
     const { chart, db, find } = declare(props);
     db.addUser('report', { passwordSecret: Secret.fromSecretName(chart, 'given', 'given') });
     db.addUser('shop');
-    expect(variables(containerOf(find('Job'))).GENERATED).toBe('shop=db-shop-password');
+    expect(variables(containerOf(find('Job', 'db-setup'))).GENERATED).toBe('shop=db-shop-password');
   });
 
   test('passes the generated passwords of 3,000 users in ConfigMaps, because they exceed a variable', () => {
@@ -89,7 +89,7 @@ describe.each([
     const numbers = [...Array(3000).keys()];
     for (const number of numbers) db.addUser(`order-service-${number}`);
     const objects = Testing.synth(chart);
-    const job = objects.find(({ kind }) => kind === 'Job');
+    const job = objects.find(({ kind, metadata }) => kind === 'Job' && metadata.name.startsWith('db-setup'));
     const mounted = job.spec.template.spec.volumes
       .filter(({ configMap }: any) => configMap)
       .map(({ configMap }: any) => objects.find(({ metadata }) => metadata.name === configMap.name).data);

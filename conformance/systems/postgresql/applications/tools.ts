@@ -11,12 +11,12 @@ export const TOOL_VERSIONS = `node-pg-migrate ${NODE_PG_MIGRATE}, golang-migrate
 
 export interface MigrationTool {
   readonly name: string;
+  /** Its error behind a transaction pooler. */
+  readonly pooledFailure: RegExp;
   /** Installs it, and returns the shell command that migrates with the files in the working directory. */
   install(): Promise<string>;
   /** Returns the files that a release adds. Its migration creates the table. */
   files(release: number, table: string): Record<string, string>;
-  /** Its error behind a transaction pooler. */
-  readonly pooledFailure: RegExp;
 }
 
 const DJANGO_SETTINGS = `

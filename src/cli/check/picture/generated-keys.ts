@@ -4,9 +4,9 @@
 
 import { containersOf } from './volumes';
 import { KubeObject, labelOf, objectNameOf } from '../../../core/manifests/kube-object';
+import { readReferences } from '../../../core/manifests/references';
 import { asMaps, at } from '../../../core/manifests/value';
 import { INSTANCE_LABEL } from '../../../render/builtin/names';
-import { readReferences } from '../../../core/manifests/references';
 import { isKeysJob } from '../../model/read/generated-secrets';
 import { objectsOfKind } from '../diff/lookup';
 import { ManifestDiff } from '../diff/manifest-diff';

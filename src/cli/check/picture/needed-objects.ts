@@ -10,9 +10,9 @@ import { GENERATED_NAME_SUFFIX, REPORTING_SETTING, STORAGE_DRIVER } from '../../
 import { stringifyJson } from '../../../core/manifests/json-text';
 import { isStandardKind } from '../../../core/manifests/kinds';
 import { groupKindOf, KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
+import { readReferences } from '../../../core/manifests/references';
 import { asMaps, at, scalarText } from '../../../core/manifests/value';
 import { parseImage } from '../../../support/model/read/image';
-import { readReferences } from '../../../core/manifests/references';
 import { lookUpInNamespaceOf, namespacedIndexKeys } from '../../../support/model/read/selectors';
 import { isWorkload } from '../../model/read/not-judged';
 import { Difference } from '../diff/difference';

@@ -3,8 +3,8 @@
  */
 
 import { KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
-import { asMap, asMaps, at, Fields, scalarText } from '../../../core/manifests/value';
 import { readReferences, Reference } from '../../../core/manifests/references';
+import { asMap, asMaps, at, Fields, scalarText } from '../../../core/manifests/value';
 import { lookUpInNamespaceOf, namespacedIndexKeys } from '../../../support/model/read/selectors';
 import { NON_DATA_PATH } from '../../../support/model/read/storage';
 import { claimTemplatesOf } from '../../../support/model/read/workload';

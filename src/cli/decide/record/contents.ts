@@ -1,5 +1,6 @@
 import { RecordContents } from './layout';
 import { RecordedResult, resultMarkdown } from './result';
+import { describeSeconds } from '../../../core/guarantees/words';
 import { OperationPlan } from '../../../core/plan';
 import { OnCall, Skill } from '../../../core/props/decision';
 import { DecisionRisk, itemsIf } from '../../../support/decide/profile';
@@ -17,7 +18,6 @@ import { AnswerOrigin, DecisionReport } from '../report';
 import { REACTION_SECONDS } from '../requirements';
 import { shortVerdict } from '../text';
 import { capitalize, describeOperation, TERMS } from '../words';
-import { describeSeconds } from '../../../core/guarantees/words';
 
 const ORIGIN_LABELS: Readonly<Record<AnswerOrigin, string>> = {
   assumed: 'assumed',

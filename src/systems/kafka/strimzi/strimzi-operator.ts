@@ -73,8 +73,9 @@ export class StrimziOperator extends InstalledOperator implements IClusterOperat
         change: 'remove one of them',
       });
     }
-    if (drainCleanerVersion !== undefined)
+    if (drainCleanerVersion !== undefined) {
       this._installations.push(installDrainCleaner(this, drainCleanerVersion, props));
+    }
     this.hasDrainCleaner = drainCleanerVersion !== undefined || (props.drainCleaner ?? false);
   }
 

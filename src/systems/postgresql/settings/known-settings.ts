@@ -157,7 +157,8 @@ const NAMES_SINCE_18: Record<string, string> = {
   'integer 0.. kB': 'log_rotation_size',
   'integer 0.. s': 'idle_replication_slot_timeout',
   'real 0..1': 'vacuum_max_eager_freeze_failure_rate',
-  'text': 'extension_control_path file_copy_method io_method log_connections oauth_validator_libraries ssl_groups ssl_tls13_ciphers',
+  'text':
+    'extension_control_path file_copy_method io_method log_connections oauth_validator_libraries ssl_groups ssl_tls13_ciphers',
 };
 
 function parseType(key: string): SettingType {

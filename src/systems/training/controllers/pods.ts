@@ -175,8 +175,8 @@ export function supportingObjects(plan: WorkloadPlan, { component }: Training): 
 const MAX_NAME_LENGTH = 63;
 
 /**
- * Refuses a job if the names of its pods would be too long. `suffixOf` returns what the controller appends to the job's name
- * for the last pod of a role.
+ * Refuses a job if the names of its pods would be too long. `suffixOf` returns what the controller appends to the
+ * job's name for the last pod of a role.
  */
 export function checkPodNames(
   path: string,

@@ -39,9 +39,9 @@ export interface GrantOptions {
    */
   readonly workloads?: string[];
   /**
-   * Further variables, with placeholders: `{ DB_HOST: '{host}', DB_PASSWORD: '{password}' }`. docs/grants.md lists those
-   * of each system. They replace variables of these names, and get no prefix. A value with a password comes from a
-   * Secret.
+   * Further variables, with placeholders: `{ DB_HOST: '{host}', DB_PASSWORD: '{password}' }`. docs/grants.md lists
+   * those of each system. They replace variables of these names, and get no prefix. A value with a password comes from
+   * a Secret.
    * @default - none
    */
   readonly environment?: Record<string, string>;

@@ -222,7 +222,7 @@ describe('on Strimzi', () =>
       topic,
       {},
       1,
-      /removed-state events-orders.*kubectl apply --prune deletes it.*all its records: keep it\./,
+      /removed-state events-orders.*kubectl apply --prune deletes it.*all its records, unless .*: keep it\./,
     ],
     ['a removed user is deleted', report, {}, 0, /removed events-report: .*lose access/],
     [

@@ -124,6 +124,10 @@ const PROPS: Reading[] = [
     ([code]) => ({ 'work.backup.speed': `=${code}` }),
   ],
   [
+    /^backup: \{ walPerDay: (\S+) \} if the database writes no more WAL$/,
+    ([code]) => ({ 'work.backup.walPerDay': `=${code}` }),
+  ],
+  [
     /^remove (guarantees\.\w+|backup\.schedule|combined|plaintext|accepts\w+)$/,
     ([path]) => ({ [`work.${path}`]: undefined }),
   ],

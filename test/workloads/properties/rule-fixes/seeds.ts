@@ -170,7 +170,15 @@ const CLUSTERS = [
   ...subjects(
     'PostgreSQL',
     { work: { ...POSTGRES, replicas: 3, guarantees: {} } },
-    [...POSTGRES_MISTAKES, { 'work.pooler.replicas': 1 }],
+    [
+      ...POSTGRES_MISTAKES,
+      { 'work.pooler.replicas': 1 },
+      {
+        'work.backup': { store: BUCKET, snapshots: { className: 'ebs' } },
+        'work.storage': '=DataStorage.persistent(Size.gibibytes(500))',
+        [RTO]: '=Duration.hours(4)',
+      },
+    ],
     operator('CloudNativePg', '1.30.2'),
   ).slice(1),
   ...subjects(

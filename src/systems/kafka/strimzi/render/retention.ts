@@ -20,7 +20,7 @@ function deletesTopics(plan: WorkloadPlan, brokers: ComponentPlan): boolean {
   return withKeptTopics(plan, brokers)[TOPIC_DELETION]?.toLowerCase() !== 'false';
 }
 
-/** Returns the Topic Operator's variables. With its finalizer, a KafkaTopic would wait for a deletion that is refused. */
+/** Returns the Topic Operator's variables. With its finalizer, a KafkaTopic would wait for a refused deletion. */
 export function topicOperatorVariables(plan: WorkloadPlan, brokers: ComponentPlan): Record<string, string> {
   return deletesTopics(plan, brokers) ? {} : { STRIMZI_USE_FINALIZERS: 'false' };
 }
