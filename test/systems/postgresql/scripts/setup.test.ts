@@ -256,7 +256,7 @@ describe('a new cluster of the operator', () => {
     const { code, out } = setup({ INITIALIZED: '' });
     expect([code, out.match(/^refused: /gm)]).toEqual([0, ['refused: ']]);
     expect(out).toMatch(
-      /kubectl delete -n shop clusters.postgresql.cnpg.io,scheduledbackups db, .* clusterName: 'db' }.* a new path/,
+      /kubectl delete -n shop clusters.postgresql.cnpg.io,scheduledbackups db && kubectl delete -n shop pvc .* clusterName: 'db' }.* a new path/,
     );
   });
 
