@@ -5,7 +5,7 @@ import { SitePlan } from '../../../core/plan';
  * The "restricted" profile of the Pod Security Standards, with a read-only root file system.
  */
 
-/** The user of the library's scripts in images that have no user for them. */
+/** The user `nobody`, for programs that have no user of their own in their image. */
 export const NOBODY_UID = 65534;
 
 const PLATFORM_ASSIGNED_FIELDS = ['fsGroup', 'runAsGroup', 'runAsUser', 'seLinuxOptions'];

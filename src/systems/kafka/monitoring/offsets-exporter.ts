@@ -4,6 +4,7 @@ import { Audience, ComponentKind, ComponentPlan, UpdateStrategy, WorkloadPlan } 
 import { MIB } from '../../../core/props/bytes';
 import { imageName, IMAGES } from '../../../core/props/known-images';
 import { exporterPodOptions } from '../../../core/props/pod';
+import { NOBODY_UID } from '../../../render/builtin/pods/pod-security';
 import { credentialFolders, foldersToMountPlans } from '../../../workloads/cluster/clients/client-mounts';
 import { GROUP_OFFSETS } from '../identity';
 import { KafkaUser } from '../kafka-user';
@@ -14,8 +15,6 @@ import { KafkaUser } from '../kafka-user';
  */
 
 export const OFFSETS_PORT = { name: 'metrics', containerPort: 9308, audience: Audience.MONITORING };
-/** `nobody`, as in the image. */
-const USER_ID = 65534;
 const FOLDER = '/etc/kafka';
 
 /** What the exporter needs to know of its cluster. */
@@ -50,7 +49,7 @@ export function offsetsExporter(
       `--tls.ca-file=${FOLDER}/${trustSecretName === undefined ? 'user' : 'trust'}/ca.crt`,
       ...login,
     ],
-    runAsUser: USER_ID,
+    runAsUser: NOBODY_UID,
     resources: { cpuMillis: 20, memoryBytes: 128 * MIB },
     temporaryBytes: MIB,
     ports: [OFFSETS_PORT],

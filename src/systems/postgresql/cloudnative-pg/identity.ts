@@ -14,5 +14,8 @@ export const STATE_ANNOTATION = 'cdk8s-data/sites';
 /** The annotation of a Cluster that keeps its PVCs when it is deleted. retain.sh has the same name. */
 export const RETAIN_ANNOTATION = 'cdk8s-data/retain';
 
+/** The task that keeps the PVCs. Its name is no longer than `setup`, which limits the cluster's name. */
+export const KEEP_TASK = 'keep';
+
 /** The task that deletes old snapshots. */
 export const SNAPSHOT_RETENTION = 'old-snapshots';

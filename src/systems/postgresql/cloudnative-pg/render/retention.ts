@@ -7,7 +7,7 @@ import { NO_PRUNE_ANNOTATIONS } from '../../../../operators/vendor/no-prune';
 import { contentHash } from '../../../../render/builtin/content-hash';
 import { OPENSSL_API_SCRIPT } from '../../../../render/builtin/tasks/replace-jobs';
 import { FREQUENT_TASK } from '../../../../workloads/cluster/frequent-task';
-import { RETAIN_ANNOTATION } from '../identity';
+import { KEEP_TASK, RETAIN_ANNOTATION } from '../identity';
 
 /* The Cluster owns its PVCs, and kubectl obeys no annotation. retain.sh keeps them. */
 
@@ -25,8 +25,7 @@ export function retentionAnnotations(plan: WorkloadPlan): Record<string, string>
 export function retentionTasks(plan: WorkloadPlan): TaskPlan[] {
   const [{ image, runAsUser, pod, replicas, volumes }] = plan.components;
   const task = {
-    // No longer than `setup`, which limits the cluster's name.
-    name: 'keep',
+    name: KEEP_TASK,
     image,
     runAsUser,
     pod,

@@ -55,7 +55,7 @@ export const CLUSTER_KIND: KnownKind = {
   ]),
 };
 
-function keepsPvcs(cluster: KubeObject): boolean {
+export function keepsPvcs(cluster: KubeObject): boolean {
   return annotationOf(cluster, RETAIN_ANNOTATION) === 'true';
 }
 

@@ -1,4 +1,5 @@
-import { annotationOf, KubeObject, objectNameOf } from '../../../../core/manifests/kube-object';
+import { keepsPvcs } from './cluster';
+import { KubeObject, objectNameOf } from '../../../../core/manifests/kube-object';
 import { readReferences } from '../../../../core/manifests/references';
 import { asMaps, at } from '../../../../core/manifests/value';
 import { WAITING_FOR_SWITCHOVER } from '../../../../gitops/known-health';
@@ -19,7 +20,7 @@ import { findCondition } from '../../../../support/model/read/health';
 import { Inventory } from '../../../../support/model/read/inventory';
 import { LogError } from '../../../../support/system-support';
 import { takesSnapshots } from '../../cloudnative-pg/backup-schedule';
-import { RETAIN_ANNOTATION } from '../../cloudnative-pg/identity';
+import { KEEP_TASK } from '../../cloudnative-pg/identity';
 import { instanceFaults, instanceHealthCheck, instanceLogSigns, POSTGRESQL_LIVE, readScript } from '../live';
 
 const PAGE = 'docs/postgresql/cloudnative-pg.md';
@@ -140,8 +141,12 @@ function readNeeds(cluster: KubeObject, inventory: Inventory): NeededObject[] {
     if (reference.name !== `${name}-archive-owner`) continue;
     needs.push({ kind: 'ConfigMap', name: reference.name, effect: "new pods don't check who owns the WAL archive" });
   }
-  if (annotationOf(cluster, RETAIN_ANNOTATION) === 'true') {
-    needs.push({ kind: 'batch/CronJob', name: `${name}-keep`, effect: 'a new PVC is deleted with the Cluster' });
+  if (keepsPvcs(cluster)) {
+    needs.push({
+      kind: 'batch/CronJob',
+      name: `${name}-${KEEP_TASK}`,
+      effect: 'a new PVC is deleted with the Cluster',
+    });
   }
   if (otherSite !== undefined) {
     needs.push({ kind: OBJECT_STORE, name: otherSite, effect: "the WAL of the other site can't be read" });
