@@ -8,6 +8,7 @@ import { changesMarkdown } from './changes-md';
 import { SET_UPS } from './charts/set-ups';
 import { chartsMarkdown, commands } from './charts-md';
 import { decidingPages } from './deciding-md';
+import { pagesWithExamples } from './examples-md';
 import { imagesMarkdown } from './images-md';
 import { recordSettings, settingDefinitions } from './kafka-settings';
 import { recordSettingNames, settingNames } from './kafka-streams-settings';
@@ -45,6 +46,7 @@ const GENERATORS: readonly (() => void)[] = [
   () => update('docs/training/controllers.md', trainingControllersMarkdown),
   () => update('SECURITY.md', (page) => securityMarkdown(page, runExamples())),
   () => writeAll(decidingPages()),
+  () => writeAll(pagesWithExamples()),
   () => writeAll(referencePages(), REFERENCE_FOLDER),
 ];
 
