@@ -6,17 +6,34 @@ import { LocalCluster } from './cluster/cluster';
 
 const LIMIT_SECONDS = 240;
 
-/** Returns the first shell commands below a heading of a page in docs/. */
-export function documentedCommands(page: string, heading: string): string {
-  const text = readFileSync(join(__dirname, '../../docs', page), 'utf8');
-  return new RegExp(`# ${heading}\\n.*?\`\`\`sh\\n(.*?)\`\`\``, 's').exec(text)![1];
+const readPage = (page: string) => readFileSync(join(__dirname, '../../docs', page), 'utf8');
+
+/** Returns the text below a heading of a page in docs/, with its subsections. */
+export function sectionOf(page: string, heading: string): string {
+  const parts = readPage(page).split(/^(```.*?^```|#+ [^\n]*)$/ms);
+  const levelOf = (part: string) => /^(#+) /.exec(part)?.[1].length ?? Infinity;
+  const start = parts.findIndex((part) => /^#+ (.*)/.exec(part)?.[1] === heading);
+  if (start < 0) throw new Error(`${page} has no heading "${heading}"`);
+  const rest = parts.slice(start + 1);
+  const end = rest.findIndex((part) => levelOf(part) <= levelOf(parts[start]));
+  return (end < 0 ? rest : rest.slice(0, end)).join('');
 }
 
-/** Returns the shell commands of each numbered step below a heading that has some. */
+/** Returns the shell blocks of a text, without the indentation of their list. */
+export function shellBlocksOf(text: string): string[] {
+  return [...text.matchAll(/^( *)```sh\n(.*?) *```/gms)].map(([, indent, block]) =>
+    block.replace(new RegExp(`^${indent}`, 'gm'), ''),
+  );
+}
+
+/** Returns the first shell commands below a heading of a page in docs/. */
+export function documentedCommands(page: string, heading: string): string {
+  return new RegExp(`# ${heading}\\n.*?\`\`\`sh\\n(.*?)\`\`\``, 's').exec(readPage(page))![1];
+}
+
+/** Returns the shell commands of each numbered step between a heading and the next one. */
 export function documentedSteps(page: string, heading: string): string[] {
-  const text = readFileSync(join(__dirname, '../../docs', page), 'utf8');
-  const [section] = text.split(`# ${heading}\n`)[1].split(/^#/m);
-  return [...section.matchAll(/```sh\n(.*?) *```/gs)].map(([, commands]) => commands.replace(/^ {3}/gm, ''));
+  return shellBlocksOf(sectionOf(page, heading).split(/^#+ /m)[0]);
 }
 
 /** Runs commands with the kubectl of a cluster. The first one that fails ends them. */
@@ -29,12 +46,9 @@ export async function runCommands(
   await command('bash', ['-e', '-c', commands], { seconds: LIMIT_SECONDS, env: { ...access, ...env }, cwd });
 }
 
-/** Returns the shell blocks of a page, and the commands in its text that have a hyphen or a placeholder. */
-export function commandsOfPage(page: string): string[] {
-  const text = readFileSync(join(__dirname, '../../docs', page), 'utf8');
-  const blocks = [...text.matchAll(/^( *)```sh\n(.*?) *```/gms)].map(([, indent, block]) =>
-    block.replace(new RegExp(`^${indent}`, 'gm'), ''),
-  );
+/** Returns the shell blocks of a page or section, and the commands in its text that have a hyphen or a placeholder. */
+export function commandsOfPage(page: string, heading?: string): string[] {
+  const text = heading === undefined ? readPage(page) : sectionOf(page, heading);
   const inline = [...text.matchAll(/`((?:kubectl|npx|argocd) [^`\n]*[-<][^`\n]*)`/g)].map(([, line]) => line);
-  return [...new Set([...blocks, ...inline])];
+  return [...new Set([...shellBlocksOf(text), ...inline])];
 }
