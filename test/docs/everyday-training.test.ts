@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Testing } from 'cdk8s';
 import * as ts from 'typescript';
@@ -6,9 +6,8 @@ import * as jobs from './everyday-training';
 import { structuralFindings } from '../render/builtin/structure';
 import { research, templatesOf, variablesOf, warningsOf } from '../workloads/training/declare';
 
-const PAGES = join(__dirname, '../../docs/training');
-const MANUAL = readdirSync(PAGES)
-  .map((page) => readFileSync(join(PAGES, page), 'utf8'))
+const MANUAL = ['training/README.md', 'training/controllers.md', 'platforms.md', 'stores.md']
+  .map((page) => readFileSync(join(__dirname, '../../docs', page), 'utf8'))
   .join('\n');
 
 /** Returns the props, methods and static members that a program uses. */

@@ -16,7 +16,7 @@ import {
   TrainingJob,
 } from '../../src';
 
-/** Ten everyday jobs, written only with the names that docs/training has. Each function returns its last job. */
+/** Ten everyday jobs, written only with the names that the manual has. Each function returns its last job. */
 
 const common = {
   run: 'r1',

@@ -36,7 +36,7 @@ export const KAFKA_STREAMS_CLAIMS: readonly Claim[] = [
     'lose-volume',
     ONCE,
     [Rule.CHECKPOINT_DURABLE],
-    'a pod is killed, and comes back with an empty volume; if it had an open transaction, consumers wait for [its timeout](../../kafka-streams/README.md#transaction-timeout)',
+    'a pod is killed, and comes back with an empty volume; if it had an open transaction, consumers wait for [its timeout](../../kafka-streams/README.md#failures)',
     'the disk of a pod is lost',
   ),
   proves(

@@ -1,4 +1,4 @@
-"""Fine-tunes a language model with Hugging Face's Trainer, and continues after a failure. docs/training/hugging-face.md has its declaration."""
+"""Fine-tunes a language model with Hugging Face's Trainer, and continues after a failure."""
 
 import json
 import os

@@ -3,7 +3,27 @@ import { refuse } from '../../core/guarantees/message';
 import { MAX_SAVEPOINT_NAME_LENGTH } from '../../workloads/stream/savepoint-name';
 import { StreamRequest } from '../../workloads/stream/stream-request';
 
-/** These names must never change: docs/reference/identity.md. */
+/*
+ * These names must never change. docs/reference/identity.md has a copy of the list.
+ *
+ * Stored names:
+ * - `<run>` is the first 12 characters of `<number>-<SHA-256 of the release>`. `<number>` is the release with hyphens
+ *   for dots, or its last four characters if it has more than seven. The JobManagers' Job is `<id>-leader-<run>`.
+ * - `kubernetes.cluster-id` is `<id>.<run>`. `high-availability.cluster-id`, from which Flink derives the job ID, is
+ *   `/<ns>/<id>.<run>`.
+ * - The state is in `<store>/<ns>/<id>/`, or on a volume below `/var/lib/flink/state`, with the folders `checkpoints`,
+ *   `savepoints/<savepoint>`, `ha` and `runs`.
+ * - The folder `runs` has `empty`, `<Job>.start`, `<release>.release`, `<epoch>.epoch` and
+ *   `<MD5 of restoreFrom>.restored`.
+ * - The ConfigMap `<id>-savepoint-<savepoint or run>` has the key `path`. For a release it has the labels
+ *   `cdk8s-data/release-of`, `cdk8s-data/release`, `cdk8s-data/epoch` and `cdk8s-data/restored`.
+ * - The state has 720 key groups, or `maxParallelism`.
+ * - The PVCs that the library creates are `<id>-state`, `<id>-data` and `work-<id>-worker-<N>`.
+ * - In Kafka, the user and the consumer group are `<id>`, and transactional IDs begin with `<id>-`.
+ * - With the operator, `savepointRedeployNonce` is the last 31 bits of the first four bytes of the SHA-256 of
+ *   `<run> <path>`.
+ */
+
 export const LEADER = 'leader';
 export const WORKER = 'worker';
 /** The init container of an operator's JobManager, and the last part of the name of its ConfigMap. */

@@ -12,11 +12,11 @@ import { StreamRequest } from '../../workloads/stream/stream-request';
 
 /**
  * The alerts of a processor. They use the metrics of Flink's Prometheus reporter:
- * https://nightlies.apache.org/flink/flink-docs-stable/docs/ops/metrics/. docs/flink/README.md describes what to do for
+ * https://nightlies.apache.org/flink/flink-docs-stable/docs/ops/metrics/. docs/runbooks/flink.md describes what to do for
  * each alert.
  */
 
-const RUNBOOKS = manualPageUrl('flink/README.md');
+const RUNBOOKS = manualPageUrl('runbooks/flink.md');
 const MINUTE = 60;
 /** A restart from a checkpoint takes more than a minute if images are pulled and much state is read. */
 const LONGER_THAN_A_RESTART = 5 * MINUTE;

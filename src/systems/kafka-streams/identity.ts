@@ -2,7 +2,16 @@ import { refuse } from '../../core/guarantees/message';
 import { suggestValidSpelling } from '../../core/props/hint-code';
 import { formatValue } from '../../core/props/values';
 
-/** These names must never change: docs/reference/identity.md. */
+/*
+ * These names must never change. docs/reference/identity.md has a copy of the list.
+ *
+ * Stored names:
+ * - `<app>` is `applicationId`, by default `<id>`. It is the consumer group, and begins the internal topics and
+ *   transactional IDs. The user in Kafka is `<id>`.
+ * - The stores are in `/var/lib/kafka-streams/stores/<app>`.
+ * - The variable `KAFKA_STREAMS_CONFIG` names the settings in `/run/member/files/streams.properties`.
+ */
+
 export const SYSTEM = 'kafka-streams';
 export const WORKER = 'worker';
 export const STATE_VOLUME = 'state';

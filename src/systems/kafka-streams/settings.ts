@@ -32,7 +32,10 @@ interface SettingsInput {
   readonly podAddressSuffix?: string;
 }
 
-/** Returns the settings of the program. docs/kafka-streams/README.md gives the reason for each. */
+/**
+ * Returns the settings of the program. Sources: StreamsConfig and the group coordinator of Kafka 4.3.1.
+ * Each pod is a static member, so that it gets its previous tasks after a restart, without a rebalance.
+ */
 export function streamsSettings(
   path: string,
   input: SettingsInput,

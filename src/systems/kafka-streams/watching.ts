@@ -19,7 +19,7 @@ import { crashLoopingAlert, laggingAlert, StreamAlert, stuckPodsQuery } from '..
 import { StreamRequest } from '../../workloads/stream/stream-request';
 
 /** The page with the runbooks. The anchor is the alert's name in lower case. */
-const RUNBOOKS = manualPageUrl('kafka-streams/README.md');
+const RUNBOOKS = manualPageUrl('runbooks/kafka-streams.md');
 /** The label of all series, with the namespace and the name of the processor. */
 const PROCESSOR_LABEL = 'stream_processor';
 const MINUTE = 60;

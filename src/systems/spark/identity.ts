@@ -1,5 +1,13 @@
 /*
  * Names, ports and paths that can't change after a release (docs/reference/identity.md).
+ *
+ * Stored names:
+ * - The objects of a single run begin with `<id>-<run>`. All runs share the ServiceAccounts `<id>-driver` and
+ *   `<id>-executor`.
+ * - A stream's checkpoints are in `<store>/<ns>/<id>/checkpoints/<query name>`, or on a volume below `/checkpoints`.
+ * - The PVCs that the library creates are `<id>-state`, `<id>-data` and `<id>-event-logs`. Other shared volumes are
+ *   mounted at `/data/<claim>`, `/event-logs` or their `mountAt`.
+ * - In Kafka, the user and the consumer group are `<id>`.
  */
 
 export const DRIVER = 'driver';

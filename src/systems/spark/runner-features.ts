@@ -15,7 +15,6 @@ interface RunnerFeature {
   readonly unsupportedBecause: string;
 }
 
-/** docs/spark/README.md has the same table. */
 export const RUNNER_FEATURES: RunnerFeature[] = [
   {
     prop: 'queue',

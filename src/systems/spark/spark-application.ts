@@ -24,7 +24,7 @@ import { StreamRequest } from '../../workloads/stream/stream-request';
  *
  * A scheduled run reads its time from the variable `SCHEDULED_TIME`. A stream names its queries, and sets their trigger
  * from `CHECKPOINT_EVERY_SECONDS`. The settings for topics are in `/etc/kafka/<cluster>/config`;
- * docs/spark/streaming.md shows how to pass them to Spark.
+ * docs/spark/README.md#kafka-topics shows how to pass them to Spark.
  *
  * @example
  * import { Size } from 'cdk8s';

@@ -17,7 +17,7 @@ import { StreamRequest } from '../../workloads/stream/stream-request';
  * what to do for each.
  */
 
-const RUNBOOKS = manualPageUrl('spark/alerts.md');
+const RUNBOOKS = manualPageUrl('runbooks/spark.md');
 /** Since Spark 4.0, another servlet has the path /metrics. */
 const METRICS_PATH = '/metrics/prometheus';
 const MINUTE = 60;

@@ -9,6 +9,21 @@ import { checkNamePart, formatValue } from '../../core/props/values';
 import { StoreRequest } from '../../core/store';
 import { JOB_PLACEHOLDER } from '../../render/builtin/jobs/job-name';
 
+/*
+ * These names must never change. docs/reference/identity.md has a copy of the list.
+ *
+ * Stored names:
+ * - A run's objects begin with `<id>-<run>`. Its component is `task` for TensorFlow, and otherwise `node`. All runs
+ *   share the ServiceAccount `<id>-<component>`, and the PVCs `<id>-checkpoints` and `<id>-output`.
+ * - A run's checkpoints and output are in the folder `<id>/<run>` of their PVC or store. Below it, each scheduled start
+ *   has the name of its Job, and a sweep has `trial-<index>`, `ranking` and `scores`.
+ * - PVCs are mounted at `/checkpoints`, `/output` and `/data/<name>`, or at their `mountAt`. `files` are in
+ *   `/tmp/workdir`.
+ * - Host names are `<id>-<run>-<component>-<N>.<id>-<run>-<component>`. A controller chooses its own.
+ * - TensorFlow's indexes have the order chief, workers, parameter servers, evaluator.
+ * - The ports are 2222 for TensorFlow, 29500 for PyTorch or 29400 if it is elastic, 6666 for JAX, and 9404 for metrics.
+ */
+
 /** The folders of a run. */
 export interface RunFolders {
   readonly checkpoints?: RunFolder;

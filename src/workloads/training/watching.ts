@@ -13,7 +13,7 @@ import { AlertPlan, AlertSeverity, Audience, PanelKind, PanelPlan, WorkloadPlan 
  * them.
  */
 
-const RUNBOOKS = manualPageUrl('training/progress.md');
+const RUNBOOKS = manualPageUrl('runbooks/training.md');
 const PORT = { name: 'metrics', containerPort: 9404, audience: Audience.MONITORING };
 const MINUTE = 60;
 /** Longer than a trainer usually needs to load its data, compile its model, or evaluate. */

@@ -13,7 +13,7 @@ const { find, container, pod, processor } = synth({
 });
 const rules: ExporterRule[] = parse(find('ConfigMap').data['jmx-exporter.yaml']).rules;
 const { alerts } = processor._plan.monitoring!;
-const manual = readFileSync(join(__dirname, '../../../docs/kafka-streams/README.md'), 'utf8');
+const manual = readFileSync(join(__dirname, '../../../docs/runbooks/kafka-streams.md'), 'utf8');
 
 test('the program loads the agent that an init container copies, with rules beside its settings', () => {
   const variable = (name: string) => container.env.find((one: { name: string }) => one.name === name).value;
@@ -65,5 +65,5 @@ test('the manual names each metric and has a runbook for each alert', () => {
   const all = [{ maxLag: Duration.minutes(5) }, { suspended: true }].flatMap(
     (props) => synth({ props: { metrics, ...props } }).processor._plan.monitoring!.alerts,
   );
-  expect(manual.match(/(?<=^### )(KafkaStreams|Stream)\w+$/gm)).toEqual(all.map(({ name }) => name));
+  expect(manual.match(/(?<=^## )(KafkaStreams|Stream)\w+$/gm)).toEqual(all.map(({ name }) => name));
 });

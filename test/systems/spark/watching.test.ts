@@ -66,8 +66,8 @@ test('each alert has a section in the runbook', () => {
   const alerts = [report({ metrics }), report({ ...NIGHTLY, metrics }), ...streams]
     .flatMap(rules)
     .map(({ alert }) => alert);
-  const sections = readFileSync(join(__dirname, '../../../docs/spark/alerts.md'), 'utf8').match(
-    /(?<=^### )(Spark|Stream)\w+$/gm,
+  const sections = readFileSync(join(__dirname, '../../../docs/runbooks/spark.md'), 'utf8').match(
+    /(?<=^## )(Spark|Stream)\w+$/gm,
   );
   expect([...new Set(alerts)].sort()).toEqual(sections?.sort());
 });

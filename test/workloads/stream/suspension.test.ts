@@ -7,17 +7,17 @@ test.each([
   [
     'Kafka Streams',
     () => synth({ props: { suspended: true, metrics: Metrics.jmxExporter() } }).find('PrometheusRule', 'totals'),
-    'kafka-streams/README.md',
+    'runbooks/kafka-streams.md',
   ],
   [
     'Spark',
     () => find(sessions({ suspended: true, metrics: Metrics.ofSystem() }), 'PrometheusRule'),
-    'spark/alerts.md',
+    'runbooks/spark.md',
   ],
   [
     'Spark on the operator',
     () => find(sessions({ suspended: true, metrics: Metrics.ofSystem(), operator: OPERATOR }), 'PrometheusRule'),
-    'spark/alerts.md',
+    'runbooks/spark.md',
   ],
 ])('a pause of %s replaces the alerts with one warning', (_, rulesOf, page) => {
   expect(rulesOf().spec.groups[0].rules).toMatchObject([

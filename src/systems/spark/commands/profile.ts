@@ -23,8 +23,7 @@ const SPARK_OPERATOR_PROJECT: Project = {
   source: 'https://github.com/kubeflow/spark-operator/blob/v2.5.2/README.md',
 };
 
-const BATCH_PAGE = 'docs/spark/README.md';
-const STREAM_PAGE = 'docs/spark/streaming.md';
+const PAGE = 'docs/spark/README.md';
 
 /**
  * Returns the risk that a failed node stops the work. There is one driver, and Kubernetes starts no second one while
@@ -43,8 +42,8 @@ function lostNodeRisk(page: string): DecisionRisk {
 function abilityOperations(mechanism: SparkRunner): OperationPlan[] {
   return RUNNER_FEATURES.filter(({ prop }) => prop !== 'queue').map(({ prop, runner, unsupportedBecause }) =>
     runner === mechanism
-      ? { name: prop, automation: Automation.AUTOMATIC, how: `with the prop ${prop}`, source: BATCH_PAGE }
-      : { name: prop, automation: Automation.NONE, how: unsupportedBecause, source: BATCH_PAGE },
+      ? { name: prop, automation: Automation.AUTOMATIC, how: `with the prop ${prop}`, source: PAGE }
+      : { name: prop, automation: Automation.NONE, how: unsupportedBecause, source: PAGE },
   );
 }
 
@@ -72,13 +71,13 @@ export const SPARK_PROFILE: SystemProfile = {
       {
         ...BUILT_IN_MECHANISM,
         operations: [...BATCH_OPERATIONS, ...abilityOperations('built-in objects')],
-        risks: [lostNodeRisk(BATCH_PAGE)],
+        risks: [lostNodeRisk(PAGE)],
       },
       {
         ...operator,
         title: [operator.title, ...queues.map(({ title }) => title)].join(' with '),
         operations: [...onOperator.BATCH_OPERATIONS, ...abilityOperations('spark-operator')],
-        risks: [lostNodeRisk(BATCH_PAGE), ...queues.flatMap(queueRisks)],
+        risks: [lostNodeRisk(PAGE), ...queues.flatMap(queueRisks)],
       },
     ];
   },
@@ -96,12 +95,12 @@ export const SPARK_STREAMING_PROFILE: SystemProfile = {
     ...itemsIf(answers.survives === Failure.ZONE, {
       id: 'availability/single-point',
       text: 'the loss of a zone can stop the work (the only driver waits until its node is deleted, which no platform guarantees while a zone is down)',
-      source: `${STREAM_PAGE}#failures`,
+      source: `${PAGE}#failures`,
       acceptedBy: ['availability/single-point'],
     }),
   ],
   mechanisms: ({ survives }) => {
-    const risks = itemsIf(survives !== Failure.NONE, lostNodeRisk(STREAM_PAGE));
+    const risks = itemsIf(survives !== Failure.NONE, lostNodeRisk(PAGE));
     return [
       { ...BUILT_IN_MECHANISM, operations: STREAM_OPERATIONS, risks },
       { ...operatorMechanism(SPARK_OPERATOR_PROJECT), operations: onOperator.STREAM_OPERATIONS, risks },
