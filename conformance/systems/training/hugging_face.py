@@ -32,7 +32,7 @@ def is_complete(checkpoint):
 
 
 def last_complete_checkpoint():
-    """Returns None at the first start."""
+    """Returns None at the first start, where resume_from_checkpoint=True fails. That option also chooses incomplete checkpoints."""
     complete = [folder for folder in CHECKPOINT_DIR.glob("checkpoint-*") if is_complete(folder)]
     newest = max(complete, key=lambda folder: int(folder.name.removeprefix("checkpoint-")), default=None)
     return newest and str(newest)

@@ -36,7 +36,7 @@ export function workerArguments(request: StreamRequest, state: FlinkStateStore):
 /**
  * Returns the permissions of workers. They list and watch ConfigMaps to find the active leader. Those of a release also
  * create the ConfigMap with its start, compare their image with that of the leaders' pods, and delete the Jobs of
- * earlier releases, whose names are unknown.
+ * earlier releases, whose names are unknown. So without pruning, those Jobs stay, idle, until a worker starts.
  */
 export function workerPermissions({ release }: StreamRequest): ApiPermission[] {
   const configMaps = { apiGroup: '', resource: 'configmaps' };

@@ -81,8 +81,9 @@ interface FileSystem {
  * with `s3.`, `fs.s3a.` or `fs.azure.` to Hadoop 3.3.4.
  * - S3: Flink has two plugins, and this one also supports Flink's file sinks. Its default list of credential providers
  *   lacks web identities (IRSA). The list of the bundled AWS SDK contains them, and also EKS Pod Identity from Flink
- *   1.20.1 on.
- * - GCS: without a credentials file, the plugin uses the metadata server, so it needs no settings.
+ *   1.20.1 on. Without a region, it is redirected from us-east-1, which works only in the partition `aws`.
+ * - GCS: without a credentials file, the plugin uses the metadata server, so it needs no settings. Its log line
+ *   "using no credentials" only means that there is no such file.
  */
 export function flinkFileSystem(store: ObjectStoreRequest): FileSystem {
   const { kind, bucket, account, host = `${account}.dfs.core.windows.net`, endpoint, identity } = store;

@@ -44,7 +44,8 @@ export interface SparkOptions {
   /**
    * The image with Spark and the program: the official image (`docker.io/apache/spark`) with the program added, and
    * with the jars for the object stores and for Kafka if the program uses them. The file system is read-only, except
-   * for the working directory `/tmp`.
+   * for the working directory `/tmp`. Another base image needs the official `/opt/entrypoint.sh` and `/opt/decom.sh`,
+   * and bash, tini, ps, find, timeout and GNU wget.
    */
   readonly image: string;
   /**

@@ -63,7 +63,7 @@ export interface TrainingJobProps {
    * in `/tmp/workdir`, which becomes the working directory. What a successful trainer has written there is copied to
    * the subfolder `workdir` of the output or the checkpoints; without either, the run fails. The image needs `find`.
    * Without `command` or a shell, the folder is read-only. The files are in an immutable ConfigMap, so they can have
-   * 1 MiB together, and a change needs a new `run`, also with `schedule`.
+   * 1 MiB together, and a change needs a new `run`, also with `schedule`, in each job that has the changed file.
    * @default - none: the working directory is that of the image
    */
   readonly files?: TrainingFiles[];
@@ -230,7 +230,7 @@ export interface TrainingJobProps {
    * Stops a trainer that hangs, so that its accelerators are not idle. In each pod, the trainer touches the file
    * `PROGRESS_FILE` after each step. If it has not done so for this time, the job restarts from its last checkpoint,
    * which counts as an attempt. The time must be longer than the start of the trainer, a checkpoint and an evaluation.
-   * Whole seconds. The image needs `sh` and `stat`.
+   * Whole seconds. The image needs `sh` and `stat`. With several roles, a pod is watched only after its first touch.
    * @default - only `deadline` ends a trainer that hangs
    */
   readonly stalledAfter?: Duration;

@@ -20,7 +20,7 @@ export interface PyTorchElasticOptions {
   readonly minNodes: number;
   /**
    * How often the processes may restart from the last checkpoint because nodes joined or left, or because a process
-   * failed.
+   * failed. One such event can use several restarts.
    * @default 100
    */
   readonly maxRestarts?: number;
@@ -39,7 +39,7 @@ export interface PyTorchDistributedOptions {
    */
   readonly processesPerNode?: number;
   /**
-   * Makes the job elastic: it continues while nodes join and leave.
+   * Makes the job elastic: it continues while nodes join and leave. If the first node is lost, all of them restart.
    * @default - not elastic: the job needs all nodes
    */
   readonly elastic?: PyTorchElasticOptions;

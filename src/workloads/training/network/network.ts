@@ -11,7 +11,8 @@ import { rdmaFabric } from './rdma';
 export class Network {
   /**
    * The Elastic Fabric Adapter of AWS. The workers request its interfaces and huge pages, and run in one zone. The
-   * image needs libfabric and aws-ofi-nccl; without them NCCL fails instead of using TCP.
+   * image needs libfabric and aws-ofi-nccl; without them NCCL fails instead of using TCP. The nodes need EFA's device
+   * plugin, huge pages, unlimited locked memory, and a security group that is open to itself.
    * @throws if the instance type has no EFA, or is not listed and `interfaces` is missing
    */
   public static efa(options: EfaOptions): Network {
@@ -21,7 +22,8 @@ export class Network {
   /**
    * GPUDirect RDMA on GKE. Each worker gets all adapters of its node, and mounts NCCL's plugin from it. The pod
    * security level `baseline` refuses such mounts, so the namespace needs an exception. The cluster needs Google's
-   * DaemonSet `nccl-rdma-installer`.
+   * DaemonSet `nccl-rdma-installer`. The pods get `LD_LIBRARY_PATH=/usr/local/nvidia/lib64`; if the image has its own
+   * path, write both in `pods.environment`.
    * @throws if the machine type is not A3 Ultra or A4, or `networks` has not eight names
    */
   public static gpuDirect(options: GpuDirectOptions): Network {
@@ -30,7 +32,8 @@ export class Network {
 
   /**
    * InfiniBand or RoCE, on AKS or your own machines. The image needs libibverbs; without it NCCL fails instead of using
-   * TCP. The container runtime must not limit locked memory.
+   * TCP. The container runtime must not limit locked memory (`LimitMEMLOCK=infinity`), because `IPC_LOCK` has no
+   * effect for a user other than root. For another plugin of NCCL, set `NCCL_NET` in `pods.environment`.
    * @throws if a name is not valid, or `perWorker` is less than 1
    */
   public static rdma(options: RdmaOptions): Network {

@@ -13,7 +13,7 @@ export interface EfaOptions {
   readonly interfaces?: number;
   /**
    * The memory in huge pages of 2 MiB for each worker. With a size of 0, the pods request none, and libfabric is
-   * configured to use none.
+   * configured to use none. Write 0 if Karpenter starts no node, or if data loaders fail with `Cannot allocate memory`.
    * @default - the worker's share of 5 GiB
    */
   readonly hugePages?: Size;

@@ -35,7 +35,7 @@ export interface SweepOptions {
   /**
    * Ranks the trials by the number that each writes to the file `TRIAL_SCORE_FILE`. The file `ranking` in the folder of
    * the run lists them, the best first, as lines `<score> trial-<index> <parameters>`. The checkpoints must be on a
-   * PVC.
+   * PVC, and the image needs `sort -g`. Scores such as `nan` are omitted.
    * @default - the trials are not ranked
    */
   readonly best?: BestScore;
