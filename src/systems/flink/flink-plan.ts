@@ -285,7 +285,8 @@ const RELEASE_REMEDY = 'raise release, so that the changed program continues fro
 
 /**
  * Returns the fields of leaders with state. Their metadata is stored under the ID of the run, so a changed program
- * needs a new run.
+ * needs a new run. Under the same ID, Flink 2.3.0 recovers the stored graph and jar, and ignores a changed image,
+ * arguments and parallelism without an error. Deleting the Job doesn't delete that metadata.
  */
 function statefulLeaderFields(request: StreamRequest): Pick<ComponentPlan, 'kind' | 'run' | 'update' | 'job'> {
   return {
@@ -320,7 +321,8 @@ const STATELESS_LEADER_FIELDS: Pick<ComponentPlan, 'kind' | 'update'> = {
 
 /**
  * Returns the permissions of leaders. `create`, `list` and `watch` can't be limited to names. The other verbs are
- * limited if the names of the ConfigMaps are known for the version.
+ * limited if the names of the ConfigMaps are known for the version. Flink uses all seven, and no Leases. Without
+ * `delete`, a stopped job repeats its cleanup and never ends.
  */
 function leaderPermissions(
   request: StreamRequest,
@@ -557,6 +559,9 @@ function resolveCpu(
 /**
  * Describes for the rules how leaders and workers recover. The leaders elect an active leader through the API server.
  * All state of the workers is also in the store: if a worker is lost, the work pauses, and continues from the store.
+ *
+ * A standby helps after a lost node, and is no faster than the restart of a killed process. A leader that is drained
+ * releases its lease, but may take it again before it exits, so the standby can wait for the whole lease (Flink 2.3.0).
  */
 function processorGroups({ state, request, work, settings }: Processor, [leaders]: ComponentPlan[]): GroupPlan[] {
   return [

@@ -3,7 +3,9 @@
  * connect at the same moment, the JobManager answers on a connection that the TaskManager has stopped reading. The
  * TaskManager then can't register, and exits after five minutes. So each process must send only on the connections that
  * it opened. Flink has no setting for that, but Pekko, its RPC library, reads a system property.
- * conformance/systems/flink/seen.md has the measurements.
+ * With Flink 2.3.0 as plain processes, 3 of 20 restarts stalled without the property, 3 of 41 with it only in the
+ * TaskManagers, and none of 127 with it in all processes. Pekko's warning names it without `classic`, which has no
+ * effect.
  */
 
 const NO_PASSIVE_CONNECTIONS = '-Dpekko.remote.classic.use-passive-connections=off';

@@ -10,7 +10,11 @@ import { StreamRequest } from '../../workloads/stream/stream-request';
 /** The exit code of the script if another attempt can't succeed. */
 const REFUSED_EXIT_CODE = 3;
 
-/** Returns the Job that stops the processor with a savepoint, and stores the savepoint's path in a ConfigMap. */
+/**
+ * Returns the Job that stops the processor with a savepoint, and stores the savepoint's path in a ConfigMap. Its script
+ * must fetch the result of the request: until then, the leader stays for up to `rest.async.store-duration`, 5 minutes
+ * (FLINK-10309). `web.cancel.enable: false` doesn't prevent that request.
+ */
 export function savepointTask(
   request: StreamRequest,
   version: FlinkVersion,

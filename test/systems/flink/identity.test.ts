@@ -36,7 +36,7 @@ describe('the identity of a stream processor on Flink never changes', () => {
     ]);
   });
 
-  // Seen on Flink 2.3.0: conformance/systems/flink/seen.md.
+  // The IDs that Flink 2.3.0 gave these jobs.
   test.each([
     ['/default', '000000006e6b13320000000000000000'],
     ['kept-r1', 'ffffffffcef3f54e0000000000000000'],

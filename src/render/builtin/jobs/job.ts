@@ -68,7 +68,10 @@ export function failurePolicy(container: string, failureRules: FailureRules): Fa
   };
 }
 
-/** Renders the number of pods, and which of them must succeed. With indexes, each pod has a stable host name. */
+/**
+ * Renders the number of pods, and which of them must succeed. With indexes, each pod has a stable host name. A pod
+ * failure policy makes Kubernetes replace a pod only after it has ended, but on 1.28 two pods of an index can overlap.
+ */
 function completionFields(component: ComponentPlan): Partial<k8s.JobSpec> {
   if (!hasIndexes(component)) return { parallelism: component.replicas };
   return {

@@ -4,8 +4,8 @@ import { FlinkPod } from '../scripts/flink';
 
 /*
  * A Kubernetes cluster and a store for one processor. Its worker runs the scripts of the applied manifests, with their
- * arguments. The API server and Flink are simulated as conformance/systems/flink/seen.md describes them. The state of a
- * job is a text, to which each checkpoint adds a word.
+ * arguments. The API server and Flink 2.3.0 are simulated. The state of a job is a text, to which each checkpoint adds
+ * a word.
  */
 
 const SOURCES = join(__dirname, '../../../../src');

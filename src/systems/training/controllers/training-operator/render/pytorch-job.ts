@@ -44,6 +44,7 @@ export function pyTorchJob(
       isMutable: true,
     }),
   );
+  // The operator's Services publish only ready pods, so a readiness probe on the trainer would cause a deadlock.
   const replicaSpec = (replicas: number) => ({ replicas, restartPolicy: 'OnFailure', template });
   const workers = elastic ? component.replicas : component.replicas - 1;
   return [

@@ -53,7 +53,8 @@ function replicaType(path: string, { name }: RolePlan): string {
 
 /**
  * Returns the pods of a role. The operator replaces failed pods, including evicted ones:
- * pkg/controller.v1/common/pod.go.
+ * pkg/controller.v1/common/pod.go. The restart policy `ExitCode` would fail the job for one killed worker, because the
+ * others then exit with 1.
  */
 function replicaSpec(path: string, plan: WorkloadPlan, training: Training, role: RolePlan): object {
   return {
