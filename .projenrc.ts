@@ -173,7 +173,9 @@ project.npmignore?.exclude(
   '/.ci/',
   '/.git-blame-ignore-revs',
   '/API.md',
+  '/ARCHITECTURE.md',
   '/CONTRIBUTING.md',
+  '/DESIGN.md',
   '/SECURITY.md',
   '/action.yml',
   '/build/',
@@ -222,7 +224,7 @@ tests.addJob('packages', {
 
 configureSite(project, eslint, install);
 
-// The suites of .ci/run use stand-ins. This workflow pulls the official images (docs/reference/images.md).
+// The suites of .ci/run use stand-ins. This workflow pulls the official images (conformance/README.md).
 const images = project.github!.addWorkflow('official-images');
 images.on({ schedule: [{ cron: '17 4 * * 1' }], workflowDispatch: {} });
 images.addJob('exist', {

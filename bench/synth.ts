@@ -1,7 +1,7 @@
 /*
  * Measures the cost of synthesis: 1, 20 and 200 stacks of examples/shop against Helm (stacks.ts); 1, 100 and 1,000
  * Kafka clusters in one app, all in one chart and one chart per cluster, against plain ApiObjects with the same content
- * in the same process. docs/reference/performance.md explains the results.
+ * in the same process. README.md explains the results.
  *
  *   npm run bench                        prints the tables
  *   npm run bench -- --quick             up to 20 stacks and 100 clusters, and fewer runs

@@ -1,4 +1,4 @@
-// Generates docs/commands/what-charts-survive.md from the manifests in a folder, which are not part of this repository.
+// Generates docs/reference/what-charts-survive.md from the manifests in a folder, which are not part of this repository.
 // The page names the commands.
 import { filesOf, judge, Judged } from './charts/judged';
 import { SetUp } from './charts/set-ups';
@@ -22,7 +22,7 @@ export function chartsMarkdown(setUps: Record<string, SetUp[]>, folder: string):
   return [
     '# What charts survive',
     '',
-    `The verdicts of [\`cdk8s-data survives\`](survives.md) for ${all.length} public Helm charts and examples of operators, with their default values unless`,
+    `The verdicts of [\`cdk8s-data survives\`](../commands/survives.md) for ${all.length} public Helm charts and examples of operators, with their default values unless`,
     'the command sets others.',
     '',
     'This is no ranking, and no list of defects. Defaults and examples are written to start on any cluster, also on one node, so most of them leave',
@@ -35,7 +35,7 @@ export function chartsMarkdown(setUps: Record<string, SetUp[]>, folder: string):
     '- The verdicts come from the manifests and from the documented defaults of each system and operator. These set-ups were not run on a cluster.',
     '- Each set of suggested values was applied and judged again. Required placement rules need enough nodes and zones, or pods stay Pending.',
     '',
-    '**On a running system, these values can delete data or block writes.** Run `survives` on its manifests, and [follow the steps](survives.md#apply-a-change-to-a-running-system).',
+    '**On a running system, these values can delete data or block writes.** Run `survives` on its manifests, and [follow the steps](../commands/survives.md#apply-a-change-to-a-running-system).',
     '',
     ...head('set-up', ...EVENTS.map((event) => EVENT_LABELS[event])),
     ...all.flatMap(({ setUp, systems }) =>

@@ -7,14 +7,14 @@ import { alertsMarkdown } from './alerts-md';
 import { changesMarkdown } from './changes-md';
 import { SET_UPS } from './charts/set-ups';
 import { chartsMarkdown, commands } from './charts-md';
+import { commandsMarkdown } from './commands-md';
 import { decidingPages } from './deciding-md';
 import { pagesWithExamples } from './examples-md';
+import { identityMarkdown } from './identity-md';
 import { imagesMarkdown } from './images-md';
 import { recordSettings, settingDefinitions } from './kafka-settings';
 import { recordSettingNames, settingNames } from './kafka-streams-settings';
 import { kubernetesFieldsJson } from './kubernetes-fields';
-import { cassandraMarkdown, confluentMarkdown, mechanismsMarkdown } from './mechanisms-md';
-import { operationsMarkdown } from './operations-md';
 import { operatorFieldsMarkdown } from './operator-fields-md';
 import { operatorsMarkdown } from './operators-md';
 import { FOLDER as REFERENCE_FOLDER, referencePages } from './reference-md';
@@ -31,20 +31,22 @@ const ROOT = join(__dirname, '..');
 const GENERATORS: readonly (() => void)[] = [
   () => write('src/systems/kafka/settings/setting-definitions.ts', settingDefinitions()),
   () => write('src/systems/kafka-streams/setting-names.ts', settingNames()),
-  () => write('docs/commands/check.md', changesMarkdown()),
-  () => write('docs/kafka/alerts.md', alertsMarkdown()),
+  () => write('docs/reference/changes.md', changesMarkdown()),
+  () => write('docs/reference/commands.md', commandsMarkdown()),
+  () => write('docs/reference/kafka-alerts.md', alertsMarkdown()),
   () => write('docs/reference/rules.md', rulesMarkdown()),
   () => write('docs/reference/warnings.md', warningsMarkdown()),
-  () => update('docs/cassandra/README.md', cassandraMarkdown),
-  () => update('docs/kafka/confluent.md', confluentMarkdown),
-  () => update('docs/kafka/operations.md', operationsMarkdown),
-  () => update('docs/kafka/strimzi.md', mechanismsMarkdown),
-  () => update('docs/operators/README.md', operatorsMarkdown),
-  () => update('docs/reference/images.md', imagesMarkdown),
-  () => update('docs/reference/operator-fields.md', operatorFieldsMarkdown),
-  () => update('docs/reference/versions.md', versionsMarkdown),
+  () => update('docs/gitops.md', operatorsMarkdown),
+  () => write('docs/reference/images.md', imagesMarkdown()),
+  () => write('docs/reference/operator-fields.md', operatorFieldsMarkdown()),
+  () => write('docs/reference/versions.md', versionsMarkdown()),
   () => update('docs/training/controllers.md', trainingControllersMarkdown),
-  () => update('SECURITY.md', (page) => securityMarkdown(page, runExamples())),
+  () => {
+    const examples = runExamples();
+    const identity = identityMarkdown((name) => examples.get(name)!);
+    write('docs/reference/identity.md', identity);
+    update('SECURITY.md', (page) => securityMarkdown(page, [...examples.values()].flat()));
+  },
   () => writeAll(decidingPages()),
   () => writeAll(pagesWithExamples()),
   () => writeAll(referencePages(), REFERENCE_FOLDER),
@@ -82,7 +84,7 @@ const NAMED_GENERATORS: Readonly<Record<string, NamedGenerator>> = {
   'charts': {
     description: 'writes what-charts-survive.md from the manifests in the folder',
     takesFolder: true,
-    run: (folder) => write('docs/commands/what-charts-survive.md', chartsMarkdown(SET_UPS, folder)),
+    run: (folder) => write('docs/reference/what-charts-survive.md', chartsMarkdown(SET_UPS, folder)),
   },
 };
 

@@ -40,16 +40,19 @@ export function securityMarkdown(page: string, examples: App[]): string {
   return page.replace(/(?<=<!-- made -->\n)[^]*?(?=<!-- \/made -->)/, () => `${table.join('\n')}\n`);
 }
 
-/** Runs the examples without writing their files. */
-export function runExamples(): App[] {
+/** Runs the examples without writing their files, and returns their apps by folder. It works once in a process. */
+export function runExamples(): Map<string, App[]> {
   process.env.PATH += delimiter + join(__dirname, 'stand-ins');
-  const apps: App[] = [];
+  const examples = new Map<string, App[]>();
   const { synth } = App.prototype;
-  App.prototype.synth = function (this: App) {
-    apps.push(this);
-  };
-  const programs = readdirSync(EXAMPLES).map((name) => join(EXAMPLES, name, 'main.ts'));
-  for (const program of programs.filter(existsSync)) module.require(program);
+  for (const name of readdirSync(EXAMPLES).filter((folder) => existsSync(join(EXAMPLES, folder, 'main.ts')))) {
+    const apps: App[] = [];
+    App.prototype.synth = function (this: App) {
+      apps.push(this);
+    };
+    module.require(join(EXAMPLES, name, 'main.ts'));
+    examples.set(name, apps);
+  }
   App.prototype.synth = synth;
-  return apps;
+  return examples;
 }

@@ -1,4 +1,4 @@
-// The charts and examples of docs/commands/what-charts-survive.md.
+// The charts and examples of docs/reference/what-charts-survive.md.
 import { Chart, Example } from './source';
 
 export interface SetUp {

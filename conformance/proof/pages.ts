@@ -8,7 +8,7 @@ import { proofPages } from './markdown';
 import { Proof, PROOF_FILE, proofJson } from './proof';
 import { withRows } from '../../build/markdown';
 import { withProofMarks } from '../../build/proof-marks';
-import { withMeasuredRows } from '../performance/page';
+import { performancePage } from '../performance/page';
 
 const ROOT = join(__dirname, '../..');
 const README = join(ROOT, 'README.md');
@@ -28,7 +28,7 @@ export function pendingChanges(proof: Proof): Map<string, string> {
   const texts = new Map(manual().map((page) => [page, withProofMarks(readFileSync(page, 'utf8'), proof)]));
   texts.set(README, withRows(texts.get(README)!, headlineRows(CLAIMS, proof)));
   for (const [page, text] of Object.entries(proofPages(proof))) texts.set(join(ROOT, 'docs/reference', page), text);
-  texts.set(PERFORMANCE_PAGE, withMeasuredRows(texts.get(PERFORMANCE_PAGE)!, proof));
+  texts.set(PERFORMANCE_PAGE, performancePage(proof));
   texts.set(PROOF_FILE, proofJson(proof));
   return new Map([...texts].filter(([file, text]) => !existsSync(file) || readFileSync(file, 'utf8') !== text));
 }

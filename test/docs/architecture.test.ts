@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 
 const ROOT = join(__dirname, '../..');
 
-const PAGE = readFileSync(join(ROOT, 'docs/architecture.md'), 'utf8');
+const PAGE = readFileSync(join(ROOT, 'ARCHITECTURE.md'), 'utf8');
 const TREE = PAGE.split('```')[1];
 /** The folders of src/, from the top of the tree to its bottom. */
 const LAYERS = [...TREE.matchAll(/^ {2}([-a-z]+)\//gm)].map(([, folder]) => folder);

@@ -29,8 +29,8 @@ function pageOf(setUp: SetUp, files: Record<string, string>): string {
   return chartsMarkdown({ etcd: [setUp] }, folder);
 }
 
-test('docs/commands/what-charts-survive.md has the command of each set-up', () => {
-  const lines = readFileSync(join(__dirname, '../../docs/commands/what-charts-survive.md'), 'utf8').split('\n');
+test('docs/reference/what-charts-survive.md has the command of each set-up', () => {
+  const lines = readFileSync(join(__dirname, '../../docs/reference/what-charts-survive.md'), 'utf8').split('\n');
   expect(lines.filter((line) => /^(helm|curl) /.test(line))).toEqual(
     Object.values(SET_UPS)
       .flat()

@@ -4,8 +4,10 @@ import { fragments, withoutCode } from './fragments';
 import { pagesIn, root } from './pages';
 
 const pages = [
-  ...['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', 'SECURITY.md'].map((file) => join(root, file)),
-  ...['docs', 'conformance', 'examples'].flatMap(pagesIn),
+  ...['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', 'ARCHITECTURE.md', 'DESIGN.md', 'SECURITY.md'].map((file) =>
+    join(root, file),
+  ),
+  ...['docs', 'bench', 'conformance', 'examples'].flatMap(pagesIn),
 ];
 
 function brokenLinks(page: string): string[] {

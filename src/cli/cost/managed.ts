@@ -1,5 +1,8 @@
 /*
  * The price of a data system as a managed service of the same size.
+ *
+ * Each instance has at least the cores, memory and disk of a member. The price list has no service for which no source
+ * was found, and RDS for PostgreSQL has the price for MySQL.
  */
 
 import { chargeIfKnown, Charge, chargesOfPods, priceCharges, PricedCharges } from './charges';

@@ -9,7 +9,12 @@ import { itemJson } from '../cost/output/json';
 /** The version of the format. It changes only if programs that read the former one would misread the new one. */
 const FORMAT_VERSION = 1;
 
-/** Formats decisions as JSON for programs. docs/commands/decide-reference.md describes the format. */
+/**
+ * Formats decisions as JSON for programs. docs/commands/access-cost-decide.md lists the fields.
+ * - `gaps` are those that all ways have, and each of `alternatives` has its other ones. `reviews` are future risks.
+ * - `flips` are the single answers that would change the decision, with the defaults that follow in `implies`.
+ * - `cost` is null for a job without manifests. `record` is only set with `--write` or `--check`.
+ */
 export function formatDecisionsJson(
   reports: readonly DecisionReport[],
   states: readonly RecordState[] | undefined,

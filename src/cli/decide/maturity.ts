@@ -5,8 +5,8 @@ import { CHECKED_ON, Project } from '../../support/decide/projects';
  * The minimum maturity (the floor) of an operator's project. These limits are this library's judgement, not
  * measurements.
  */
-const TOP_TWO_LIMIT_PERCENT = 80;
-const MAX_MONTHS_WITHOUT_RELEASE = 9;
+export const TOP_TWO_LIMIT_PERCENT = 80;
+export const MAX_MONTHS_WITHOUT_RELEASE = 9;
 
 /** A risk that begins on a known day. */
 export interface DatedRisk extends DecisionRisk {

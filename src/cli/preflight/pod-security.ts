@@ -2,6 +2,9 @@
  * Checks the pod templates against the level that their namespace enforces. The API server only warns of a template,
  * and refuses its pods later.
  * Source: https://kubernetes.io/docs/concepts/security/pod-security-standards/
+ *
+ * Sysctls, SELinux, procMount and a cluster-wide default level are not judged. Neither are the security contexts of
+ * pods that operators create.
  */
 
 import {

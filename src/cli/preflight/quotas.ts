@@ -1,6 +1,8 @@
 /*
  * Checks the ResourceQuotas and LimitRanges of the namespaces.
  * Source: https://kubernetes.io/docs/concepts/policy/resource-quotas/
+ *
+ * Quotas with scopes are not judged, and the pods of CronJobs don't count.
  */
 
 import { findApiResource } from './access';

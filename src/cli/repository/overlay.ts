@@ -1,5 +1,8 @@
 /*
  * Builds folders and files with the fields that Argo CD or Flux adds to their kustomization.
+ *
+ * Argo CD and Flux edit the kustomization file instead of adding an overlay. So the names differ from those in the
+ * cluster if both the owner and the kustomization have a prefix.
  */
 
 import { writeFileSync } from 'fs';

@@ -1,5 +1,8 @@
 /*
  * Pulls a chart with the user's helm, which has their logins and proxies. Other people may have written its address.
+ *
+ * helm doesn't keep the `--ca-file` of `helm registry login`, so a private CA needs SSL_CERT_FILE. If a publisher
+ * replaces a version, the user must delete the cache. Charts in git repositories and buckets are not pulled.
  */
 
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync } from 'fs';

@@ -72,7 +72,14 @@ function writePage(file: string, page: string): void {
 /** The version of the format. It changes only if programs that read the former one would misread the new one. */
 const FORMAT_VERSION = 1;
 
-/** Formats the report as JSON for programs. docs/commands/survives.md describes the format. */
+/**
+ * Formats the report as JSON for programs. docs/commands/survives.md lists the main fields.
+ * - An event's `change` is null if the system serves, and has a further line for each step.
+ * - `present` is the state of an export with Pods before any event. `whatIf` is the result of `--without` and
+ *   `--draining`. `siteLoss` is the loss of a whole site, which `--require` ignores.
+ * - `unrecognized` has the `object` of each entry of `notJudged`, `notes` the skipped files, and `warnings` the
+ *   accepted findings that match nothing.
+ */
 export function formatJson(
   { report, failures, warnings }: SurvivesResult,
   whatIfs?: ReadonlyMap<SystemReport, WhatIf>,

@@ -4,6 +4,19 @@ import { formatSchemaValue } from './validate-value';
 import { refuse } from '../../core/guarantees/message';
 
 /*
+ * These names must never change. docs/reference/identity.md has a copy of the list.
+ *
+ * Stored names:
+ * - `<id>` is `operatorName`, or the construct's ID. A CRD is `<plural>.<group>`.
+ * - The Deployment, its ServiceAccount and its Role are `<id>-controller`. In other namespaces, its permissions are
+ *   `<ns>:<id>-controller`. Users get the ClusterRoles `<ns>:<id>:view`, `<ns>:<id>:edit` and `<ns>:<id>:admin`.
+ * - The Lease for leader election is `<id>`.
+ * - The webhooks have the Service `<id>-webhook`, the configurations `<ns>.<id>`, and the paths `/convert`,
+ *   `/validate-<group>-<version>-<kind>` and `/mutate-<group>-<version>-<kind>`.
+ * - The ports are 8080 for metrics, 8081 for probes and 9443 for webhooks.
+ */
+
+/*
  * The names by which kubectl and the API server find kinds. They must be unique within a group, otherwise the later
  * definition is never established: k8s.io/apiextensions-apiserver v0.36.3, pkg/controller/status/naming_controller.go.
  * kubectl searches all groups for short names, and categories before short names: k8s.io/client-go v0.34.4,

@@ -3,6 +3,32 @@ import type * as k8s from '../../core/manifests/k8s';
 import { ComponentKind, ComponentPlan, EndpointPlan, EndpointRole, SitePlan, WorkloadPlan } from '../../core/plan';
 import { suggestValidSpelling } from '../../core/props/hint-code';
 
+/*
+ * These names must never change. docs/reference/identity.md has a copy of the list.
+ *
+ * Stored names:
+ * - A component's StatefulSet, headless Service, ServiceAccount and NetworkPolicy are `<id>-<component>`.
+ * - Selectors have `app.kubernetes.io/name` with the system, `app.kubernetes.io/instance` with `<id>`, and
+ *   `app.kubernetes.io/component`.
+ * - Services for external clients are `<id>-<suffix>`, and for one member `<id>-<component>-<N>-<suffix>`.
+ * - Cluster-scoped objects begin with the namespace: the ClusterRole and binding `<ns>:<id>-<first component>:zone`,
+ *   and the admission policies and bindings `<ns>.<id>.scale-in`, `<ns>.<id>.scale-in-drained`,
+ *   `<ns>.<id>.node.record`, `<ns>.<id>.rollout` and `<ns>.<id>.<component>.rollout`.
+ * - The ConfigMap `<id>-<component>-founded` records the bootstrap, `<id>-<component>-<N>-started-empty` a start with
+ *   an empty volume, and `<id>-<task>-current` the name of a task's newest Job.
+ * - The ConfigMaps `<id>-<system>-access-record`, `<id>-<system>-decision` and `<id>-<system>-existing` have facts for
+ *   the commands.
+ * - A user's connection URLs are in the Secret `<id>-<user>-url`, or in another namespace `<id>-<user>-url.<ns>`.
+ * - A user in another namespace has the objects `<user>.<id>.<ns>` there, and the Role `<user>.<id>.for-<namespace>`
+ *   beside the cluster. A Secret `<name>` for another namespace has `<name>.for-<namespace>` and `<name>.from-<ns>`.
+ * - A Secret that a Job writes has the annotation `owner.cdk8s-data/<system>.<id>` with the written keys, separated by
+ *   spaces, or `*` for a generated password.
+ * - A `GeneratedSecret` is the Secret `<id>`. The ConfigMap `<id>-fingerprints` and the table
+ *   `cdk8s_data_keys.fingerprints (secret, key, fingerprint)` have the first 12 hexadecimal digits of each value's
+ *   SHA-256.
+ * - Your own engine has the volume `data`, the task `setup` and the Secrets `<id>-<name>-password`.
+ */
+
 /** The label with the system's name. */
 export const NAME_LABEL = 'app.kubernetes.io/name';
 export const INSTANCE_LABEL = 'app.kubernetes.io/instance';

@@ -1,6 +1,18 @@
 /**
  * The names, ports and paths of a Cassandra cluster. Volumes and clients depend on them, so they must never change.
  * docs/reference/identity.md lists them.
+ *
+ * Stored names:
+ * - The ring is `<id>`, and its datacenter `dc1`. The racks are the zones, or `rack1`. Each member has 16 tokens of
+ *   Murmur3Partitioner.
+ * - The volume is mounted at `/var/lib/cassandra`, with the files `joined`, `unrepaired` and `decommissioned`.
+ * - The ConfigMap `<id>-ring` has `<state> <rack> <address>` for each pod.
+ * - The roles are `admin`, `<keyspace>_reader`, `<keyspace>_writer`, `<user>_<keyspace>_owner` and `declared_users`.
+ *   Passwords are in the Secrets `<id>-admin-password` and `<id>-<user>-password`.
+ * - With k8ssandra-operator, the pods are `<id>-<id>-<rack>-sts-<N>`, with the PVCs `server-data-<pod>`. The superusers
+ *   and their Secrets are `<id>-superuser`, `<id>-medusa` and `<id>-reaper`.
+ * - Its backups `<id>-backup-<seconds since 1970>` are in `<bucket>/<folder>/<pod>/`. The folder is the store's `path`,
+ *   or `<ns>-<id>`.
  */
 
 export const SYSTEM = 'cassandra';

@@ -4,6 +4,21 @@ import { refuse } from '../../core/guarantees/message';
 /**
  * The identity of a Kafka cluster: its names, node IDs and cluster ID. They must never change, because the existing
  * disks would then belong to another cluster. docs/reference/identity.md lists them, and a test checks them.
+ *
+ * Stored names:
+ * - The cluster ID is `clusterId`, or the first 16 bytes of the SHA-256 of `cdk8s-data/kafka/<ns>/<id>` in URL-safe
+ *   base64. With Confluent's operator, a leading `-` becomes `_`.
+ * - Broker N has the node ID N, and controller N has 1000 + N. Strimzi's controllers have 900 to 999.
+ * - The volume is mounted at `/var/lib/kafka/data`, with the folders `log` and, on the first member, `founding`.
+ * - The listeners are `INTERNAL` (9091), `CLIENTS` (9092), `CONTROLLER` (9093), `SCRAM` (9094) and `EXTERNAL` (9095).
+ *   With `firstNodePort` F, all brokers share F, and broker N has F + 1 + N.
+ * - Certificates have the subject `CN=<id>-<component>,O=<ns>`, and those of users `CN=<user>,OU=<id>,O=<ns>`.
+ * - A declared user has an ACL that denies Delete on the group `cdk8s-data.declared-user`.
+ * - On an existing cluster, the ConfigMap `<id>-kafka-created` lists the topics and ACLs that the Job has created.
+ * - Strimzi's pods are `<id>-<id>-<component>-<node ID>`, with the PVCs `data-0-<pod>`. Confluent's are
+ *   `<id>-<component>-<N>`, with `data0-<pod>`.
+ * - A KafkaTopic is `<id>-<topic>`. If Kubernetes refuses that name, it is written in lower case with hyphens, and ends
+ *   with 8 characters of the topic's SHA-256.
  */
 
 /** Broker N has the node ID N. */

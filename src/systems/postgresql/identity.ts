@@ -1,6 +1,25 @@
 /*
  * Names, paths and ports that existing clusters depend on. They must never change; docs/reference/identity.md lists
  * them.
+ *
+ * Stored names:
+ * - Without an operator, the data is in `/var/lib/postgresql/data/pgdata`. The Secret `<id>-initialized` or
+ *   `<id>-initialized-<initializeAgain>` records that it exists, and the ConfigMap `<id>-newest-backup` names the
+ *   newest backup.
+ * - Its backups are in `<store>/<id>/<start time>-<system identifier>/`, with `roles.sql`, `<database>.<oid>.dump`,
+ *   `initialized-<initializeAgain>` and `complete`.
+ * - CloudNativePG's pods and PVCs are `<id>-<N>`, from 1. Its backups are in `<store>/<id>-<major version>/`, and its
+ *   volume snapshots are `<id>-snapshots-<time>`.
+ * - Clients connect to the Service `<id>-rw`, `<id>-ro`, `<id>-pooler` or `<id>-external`, on port 5432.
+ * - A user's password is in the Secret `<id>-<user>-password`.
+ * - A database has the roles `<database>_owner`, `<database>_reader` and `<database>_writer`, and a schema the same
+ *   with `<database>__<schema>`. The library's own roles begin with `cdk8s_data_`.
+ * - The setup Job records its settings in the comment `cdk8s-data has set: <JSON>` on the role `cdk8s_data_record`, or
+ *   with CloudNativePG on the database `cdk8s_data_setup`. A comment on the role `<database>_owner`, or with
+ *   CloudNativePG on the database, records that `initSql` has run.
+ * - The ConfigMap `<id>-imported-<database>` and a comment on the database record an import.
+ * - On an existing server, a program's roles have the comment `cdk8s-data manages this user for <programName>`, or
+ *   `this group`. Its slots and publications begin with `cdk8s_<hash of programName>_`.
  */
 
 import { contentHash } from '../../render/builtin/content-hash';

@@ -1,6 +1,19 @@
 /**
  * The names, ports and paths of a Valkey cluster. Volumes and clients depend on them, so they must never change.
  * docs/reference/identity.md lists them.
+ *
+ * Stored names:
+ * - The volume is mounted at `/data`, with `appendonlydir` and `sentinel.conf`.
+ * - The Service `<id>` has the port 6379, as has `<id>-plain` without TLS. Metrics have 9121.
+ * - Sentinel calls the primary `primary`. A Sentinel's ID is the first 40 characters of the SHA-256 of
+ *   `<id>-server-<N>.<id>-server.<ns>.svc`.
+ * - Passwords are in the Secrets `<id>-admin-password` and `<id>-<user>-password`. A generated one is the hexadecimal
+ *   SHA-256 of `<user>:<admin password>`.
+ * - The library's own users are `cdk8s-data-metrics`, `cdk8s-data-backup` and `cdk8s-data-backup-file`.
+ * - Backups are in `<store>/<id>/<start time>-<identifier>/`, with `dump.rdb`, `initialized-<initializeAgain>` and
+ *   `complete`, which has the snapshot's SHA-256.
+ * - The function `cdk8s_data_backups_<identifier>` identifies the data, and the ConfigMap `<id>-initialized` records
+ *   that it exists.
  */
 
 export const SYSTEM = 'valkey';

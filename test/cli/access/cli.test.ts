@@ -28,10 +28,22 @@ function shop(chart: Chart): void {
   );
 }
 
-test('the text is that in the manual', async () => {
+test('the table is that in the manual, and its footnote and limits follow', async () => {
   const { exitCode, out, err } = await access(synth(shop));
   expect([exitCode, err]).toEqual([0, '']);
-  expect(readFileSync(join(__dirname, '../../../docs/commands/access.md'), 'utf8')).toContain(`\n${out}\`\`\`\n`);
+  const [table, ...remarks] = out.split('\n\n');
+  const manual = readFileSync(join(__dirname, '../../../docs/commands/access-cost-decide.md'), 'utf8');
+  expect(manual).toContain(`\n${table}\n\`\`\`\n`);
+  expect(remarks.join('\n').split('\n')).toEqual([
+    'not limited',
+    "  [1] it has all permissions of its keys or cloud identity, which the store's own policy decides",
+    'not shown',
+    '  whether the servers have applied these manifests',
+    '  privileges that were granted or revoked by hand or by migrations',
+    "  the administrator's logins that operators and the library's Jobs use",
+    '  anyone who may read Secrets or run commands in pods, and so can use their logins',
+    '',
+  ]);
 });
 
 test('Markdown has the same rows and sections', async () => {

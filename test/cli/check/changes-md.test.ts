@@ -3,9 +3,9 @@ import { join } from 'path';
 import { changesMarkdown } from '../../../build/changes-md';
 import { CHANGE_RULES } from '../../../src/cli/check/rules';
 
-const COMMITTED = readFileSync(join(__dirname, '../../../docs/commands/check.md'), 'utf8');
+const COMMITTED = readFileSync(join(__dirname, '../../../docs/reference/changes.md'), 'utf8');
 
-test('docs/commands/check.md is up to date (npm run generate updates it)', () => {
+test('docs/reference/changes.md is up to date (npm run generate updates it)', () => {
   expect(COMMITTED).toBe(changesMarkdown());
 });
 

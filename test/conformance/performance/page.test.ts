@@ -1,11 +1,8 @@
-import { readFileSync } from 'fs';
-import { join } from 'path';
 import { LOAD_SUITES } from '../../../conformance/load/suites';
-import { withMeasuredRows } from '../../../conformance/performance/page';
+import { performancePage } from '../../../conformance/performance/page';
 import { PERFORMANCE_SUITES } from '../../../conformance/performance/suites';
 import { SuiteProof } from '../../../conformance/proof/proof';
 
-const page = readFileSync(join(__dirname, '../../../docs/reference/performance.md'), 'utf8');
 const benchmark = { writesPerSecond: 50_000, readsPerSecond: 60_000, medianMicroseconds: 70, slowMicroseconds: 200 };
 const full = { dataMebibytes: 540, connections: 2000, peakMebibytes: 900, limitMebibytes: 1024, rolloutSeconds: 80.2 };
 const throughput = { writesPerSecond: 9000, upstreamPerSecond: 30_000, upstreamTlsPerSecond: 20_000 };
@@ -36,18 +33,18 @@ const measured: SuiteProof = {
   experiments: Object.fromEntries(Object.entries(figures).map(([name, own]) => [name, { figures: own, seconds: 1 }])),
 };
 
-test('new proofs replace all rows that were measured on a cluster, each with the columns of its table', () => {
+test('each measurement has a row with the columns of its table', () => {
   const proof = Object.fromEntries(
     [...[...PERFORMANCE_SUITES, ...LOAD_SUITES].map(({ name }) => name), 'cloudnative-pg'].map((name) => [
       name,
       measured,
     ]),
   );
-  const tables = withMeasuredRows(page, proof)
+  const tables = performancePage(proof)
     .split('\n\n')
     .map((block) => block.split('\n'))
     .filter(([header]) => header.endsWith('| load |'));
-  expect(tables).toHaveLength(4);
+  expect(tables.map((lines) => lines.length - 2)).toEqual([8, 10, 3, 2]);
   for (const [header, , ...rows] of tables) {
     expect(
       rows.filter((row) => !row.endsWith('| 123.4 |') || row.split('|').length !== header.split('|').length),
@@ -59,6 +56,6 @@ test('new proofs replace all rows that were measured on a cluster, each with the
   );
 });
 
-test('a proof that does not name its load replaces no row', () => {
-  expect(withMeasuredRows(page, { 'cloudnative-pg': { ...measured, load: undefined } })).toBe(page);
+test('a proof that does not name its load has no row', () => {
+  expect(performancePage({ 'cloudnative-pg': { ...measured, load: undefined } })).toBe(performancePage({}));
 });

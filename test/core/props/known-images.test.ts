@@ -73,5 +73,5 @@ test('a change between the images with PostgreSQL keeps the C library', () => {
 test('docs/reference/images.md is up to date (npm run generate updates it)', () => {
   const page = read('docs/reference/images.md');
   expect(page).toContain(namesOf(IMAGES.kafka)[0]);
-  expect(page).toBe(imagesMarkdown(page));
+  expect(page).toBe(imagesMarkdown());
 });

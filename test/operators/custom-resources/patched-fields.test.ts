@@ -180,6 +180,6 @@ describe('the decisions of CloudNativePG and Strimzi', () => {
 
   test('the manual has the tables', () => {
     const page = readFileSync(join(__dirname, '../../../docs/reference/operator-fields.md'), 'utf8');
-    expect(page).toBe(operatorFieldsMarkdown(page));
+    expect(page).toBe(operatorFieldsMarkdown());
   });
 });

@@ -7,7 +7,15 @@ import { CheckVerdict } from '../verdict';
 /** The version of the format. It changes only if programs that read the former one would misread the new one. */
 const FORMAT_VERSION = 1;
 
-/** Formats the verdict as JSON for programs. docs/commands/check.md describes the format. */
+/**
+ * Formats the verdict as JSON for programs. docs/commands/check.md lists the fields.
+ * - `worst` omits the findings that are allowed or accepted, and is null if none remains.
+ * - `object.apiVersion` is `cdk8s-data` for topics, users, streams and skipped files. `path` is empty for an added or
+ *   removed object, and the place of a removed one is in the previous manifests.
+ * - `was` and `is` are omitted if absent, `present` for a whole object, and `(hidden)` for a secret.
+ * - `restart` is `downtime`, `rolling` or `held`. `data` is `likely`, `unknown` or `none`.
+ * - `changes[].findings` has positions in `findings`.
+ */
 export function formatJsonReport(
   verdict: CheckVerdict,
   previous: string,

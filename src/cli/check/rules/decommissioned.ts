@@ -12,7 +12,7 @@ export const DECOMMISSIONED: ChangeRule = {
   proves:
     "A person confirms that members which are declared as decommissioned have handed over their data. The other members don't restart until they are removed.",
   source:
-    'By definition of `decommissioned`: it only records a manual step (docs/cassandra/README.md, Fewer members); Kubernetes, StatefulSets, Rolling Updates: ' +
+    'By definition of `decommissioned`: it only records a manual step (docs/cassandra/README.md#decommission-members); Kubernetes, StatefulSets, Rolling Updates: ' +
     'https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#rolling-updates (an update waits until the pod with the highest ordinal is Ready)',
   judge: ({ before, after }, remaining) => {
     const instructions = findManualScaling(after);

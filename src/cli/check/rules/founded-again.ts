@@ -12,7 +12,7 @@ export const FOUNDED_AGAIN: ChangeRule = {
   class: ChangeClass.DESTROYS_DATA,
   proves:
     'A system is bootstrapped only once. If another component of this library bootstrapped it again, the new members would not know the existing data.',
-  source: 'By definition of the bootstrap: exactly one member bootstraps a system, once (docs/design-decisions.md).',
+  source: 'By definition of the bootstrap: exactly one member bootstraps a system, once (DESIGN.md).',
   judge: ({ before, after }, remaining, diff) => {
     const record = findBootstrapRecord(after);
     if (!after || record === undefined || findBootstrapRecord(before) === record) return [];

@@ -23,7 +23,7 @@ export interface ChangeRule {
   /** The effect of the changes that the rule recognizes. */
   readonly class: ChangeClass;
   /**
-   * One sentence for docs/commands/check.md: the changes that the rule recognizes and their effect, or the condition
+   * One sentence for docs/reference/changes.md: the changes that the rule recognizes and their effect, or the condition
    * that they violate.
    */
   readonly proves: string;

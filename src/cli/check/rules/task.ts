@@ -7,7 +7,7 @@ export const TASK: ChangeRule = {
   class: ChangeClass.IN_PLACE,
   proves:
     'A changed task of this library is a new Job, whose name ends with a hash of its content. It runs once, and can safely run again.',
-  source: 'By definition of a task: one-shot work that is safe to repeat (docs/design-decisions.md).',
+  source: 'By definition of a task: one-shot work that is safe to repeat (DESIGN.md).',
   judge: ({ kind, before, after }, remaining) => {
     if (!before || !after || !isReplacedTask(before, after)) return [];
     const finishedJobNote = deletesEarlierJobs(before)

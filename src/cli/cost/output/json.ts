@@ -7,7 +7,11 @@ import { Estimate, isFullyCounted, isMonthFullyCounted, CostReport, totalCost } 
 /** The version of the format. It changes only if programs that read the former one would misread the new one. */
 const FORMAT_VERSION = 1;
 
-/** Formats a report as JSON for programs. docs/commands/cost.md describes the format. */
+/**
+ * Formats a report as JSON for programs. docs/commands/access-cost-decide.md lists the main fields.
+ * - `quantities` are in cores, GiB and, for traffic, GB. `period` is `month` or `hour`.
+ * - `unknown` has the objects and files of which nothing is counted. `savings` are for the first cloud.
+ */
 export function formatCostJson(
   report: CostReport,
   comparison?: { readonly previous: CostReport; readonly changes: readonly CostChange[] },

@@ -1,4 +1,4 @@
-# List prices on demand, without taxes. A copy of this file is a valid argument of --prices; docs/commands/cost.md describes the format.
+# List prices on demand, without taxes. A copy of this file is a valid argument of --prices; docs/commands/access-cost-decide.md#use-your-own-prices describes the format.
 #
 # The figures come from the price tables of Karpenter's providers for AWS and Azure, from Nils Knieling's Google Cloud Pricing and Cost Calculator, from the
 # expected outputs of Infracost's tests (all Apache-2.0), and from two articles. The date of a rate is that of its source.

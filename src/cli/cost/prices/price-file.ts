@@ -155,7 +155,11 @@ class Field {
 
   public entries(): Field[] {
     if (!isMap(this.node) || this.node.items.length === 0) {
-      return this.refuse(this.describeValue(), 'keys with values', 'see the format in docs/commands/cost.md');
+      return this.refuse(
+        this.describeValue(),
+        'keys with values',
+        'see the format in docs/commands/access-cost-decide.md#use-your-own-prices',
+      );
     }
     return this.node.items.map(
       ({ key, value }) => new Field(String(key), value, (key as Node | null)?.range?.[0] ?? this.offset, this.placeOf),
@@ -227,5 +231,5 @@ function numberHint(value: unknown): string {
   const readings = readingsOfAmount(amount.replace(/^(?=[.,])/, '0'));
   return readings.length === 1 && /^\d+(\.\d+)?$/.test(readings[0])
     ? `write it as ${readings[0]}, without a currency or quotes`
-    : 'write only the number, with a decimal point, in the unit that docs/commands/cost.md names';
+    : 'write only the number, with a decimal point, in the unit that docs/commands/access-cost-decide.md#use-your-own-prices names';
 }

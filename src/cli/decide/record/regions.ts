@@ -3,6 +3,8 @@
  *
  *     <!-- cdk8s-data begin <name> <fingerprint> -->
  *     <!-- cdk8s-data end -->
+ *
+ * `--write` replaces only these regions, and stops if a person has changed the words in one.
  */
 import { createHash } from 'crypto';
 import { UsageError } from '../../../core/manifests/read/usage-error';

@@ -22,6 +22,11 @@ import {
 import { Judgement, Verdict } from '../../../support/model/verdict';
 import { IncidentResult, EventName, Finding, Incident, MemberState, Placement, VERDICT_LABELS } from '../report';
 
+/*
+ * A readiness probe that runs a command or sends a request is assumed to pass only when the member has caught up. The
+ * PDBs of other applications, which can block a drain too, are not judged.
+ */
+
 /** The verdict of a condition in one outage. Only the worst one is explained. */
 interface Evaluation {
   readonly verdict: Verdict;

@@ -1,6 +1,9 @@
 /*
  * Finds the folders in which a server keeps its data, and the volume under each.
  * A volume of the image hides a mount above it: https://github.com/docker-library/postgres/issues/1163
+ *
+ * A container runtime can be configured to ignore the volumes of images; this assumes that it is not. The folders come
+ * from the Dockerfiles, charts and manuals of the images, and no server was started to test them.
  */
 
 import { posix } from 'path';

@@ -1,5 +1,8 @@
 /*
  * Compares two lists of settings with the table of their system.
+ *
+ * The tables don't depend on the server's version, so a setting that an older version lacks can pass. Each mounted file
+ * counts, whether or not the server loads it.
  */
 
 import { findName, settingKey } from './names';

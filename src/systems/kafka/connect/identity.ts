@@ -1,6 +1,16 @@
 /*
  * Names, paths and ports of Kafka Connect. The workers find their connectors and positions by these names, so they must
  * never change; docs/reference/identity.md lists them.
+ *
+ * Stored names:
+ * - The user and the group in Kafka are `<id>`, with the topics `<id>-config`, `<id>-offset` and `<id>-status`. A sink
+ *   connector has the group `<id>-<connector>`. On an existing cluster, groups and topics have `<ns>.<id>` for `<id>`.
+ * - A capture has the connector `<capture>` or `<capture>-<snapshotAgain>`, and the topics `<capture>.<schema>.<table>`
+ *   and `heartbeat.<capture>`.
+ * - In PostgreSQL, where hyphens become underscores, it has the role `<id>_<capture>`, the slot and publication
+ *   `cdk8s_data_<id>_<connector>`, and the event trigger `cdk8s_data_replica_identity`.
+ * - A mirror has the connectors `<mirror>` and `<mirror>-positions`, and the topics
+ *   `mm2-offset-syncs.<id>-<mirror>.internal` and `<id>-<mirror>.checkpoints.internal`.
  */
 
 export const SYSTEM = 'kafka-connect';

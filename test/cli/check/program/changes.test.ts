@@ -1,8 +1,9 @@
+import { readFileSync } from 'fs';
+import { join } from 'path';
 import { Chart, Duration, JsonPatch, YamlOutputType } from 'cdk8s';
 import { EnvValue } from 'cdk8s-plus-27';
 import { Construct } from 'constructs';
 import { memory, Shop, ShopEdits, ShopFolders, storage } from './shop';
-import { REPORT_EXAMPLE } from '../../../../build/changes-md';
 import {
   Checkpoints,
   KafkaVersion,
@@ -36,7 +37,9 @@ const FIVE_EDITS: ShopEdits = {
 
 test('the manual shows the report of three edits', () => {
   const text = report({}, { kafka: { ...storage(50), ...memory(12) }, lacksAudit: true });
-  for (const part of REPORT_EXAMPLE.split('...')) expect(text).toContain(part.trimEnd());
+  const manual = readFileSync(join(__dirname, '../../../../docs/commands/check.md'), 'utf8');
+  const [, example] = /```text\n([^]*?)```/.exec(manual)!;
+  for (const part of example.split('...')) expect(text).toContain(part.trimEnd());
 });
 
 describe('five edits in one commit', () => {

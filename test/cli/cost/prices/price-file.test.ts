@@ -43,7 +43,7 @@ test('a file replaces all list prices, and a rate that it lacks is not counted',
 
 test('the example of the manual is a valid file', () => {
   const [, example] = /```yaml\n(currency.*?)```/s.exec(
-    readFileSync(join(__dirname, '../../../../docs/commands/cost.md'), 'utf8'),
+    readFileSync(join(__dirname, '../../../../docs/commands/access-cost-decide.md'), 'utf8'),
   )!;
   expect(Object.values<any>(itemOf([postgres()], ...withPrices(example)).cost)).toMatchObject([
     { missingRates: [], managed: { instances: 2 } },
