@@ -15,7 +15,7 @@ export const CASSANDRA_ACCIDENTS: AccidentTarget = {
   ...CASSANDRA_TARGET,
   noticeSeconds: 30,
   accidents: {
-    ...volumeAccidents('docs/cassandra/README.md#cassandravolumefilling'),
+    ...volumeAccidents('docs/runbooks/cassandra.md#cassandravolumefilling'),
     'crash': CRASH,
     'cut-off': faultAccident('partition-from-peers', 'a member is cut off from its peers', /reaches no other member/),
     'held-setting': heldSetting(addUnknownJvmOption),

@@ -16,7 +16,7 @@ export const KAFKA_ACCIDENTS: AccidentTarget = {
   // a leader keeps a silent replica in sync for 30 to 45 s
   noticeSeconds: 50,
   accidents: {
-    ...volumeAccidents('docs/kafka/operations.md#kafkavolumefull'),
+    ...volumeAccidents('docs/runbooks/kafka.md#kafkavolumefull'),
     'crash': CRASH,
     'cut-off': faultAccident(
       'partition-from-peers',

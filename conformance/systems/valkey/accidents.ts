@@ -38,7 +38,7 @@ export const VALKEY_ACCIDENTS: AccidentTarget = {
   open: (cluster) => installation(new ValkeyWorld(cluster, DECLARATION)),
   noticeSeconds: 10,
   accidents: {
-    ...volumeAccidents('docs/valkey/alerts.md#valkeyvolumefilling'),
+    ...volumeAccidents('docs/runbooks/valkey.md#valkeyvolumefilling'),
     'crash': CRASH,
     'connections': ALL_CONNECTIONS_USED,
     'cut-off': faultAccident('partition-from-peers', 'the primary is cut off from its peers', /former primary/),

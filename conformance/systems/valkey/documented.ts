@@ -12,8 +12,8 @@ import { expected } from '../../harness/guarantees/broken';
 import { Figures } from '../../harness/record';
 
 export const SECTIONS = {
-  backup: 'Back up',
-  restore: 'Restore',
+  backup: 'Save an RDB file',
+  restore: 'Load an RDB file',
   missing: 'Continue without a missing server',
 };
 

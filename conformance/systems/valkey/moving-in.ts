@@ -13,7 +13,7 @@ import { Figures } from '../../harness/record';
 import { VALKEY_IMAGE } from '../../images/valkey/recipe';
 
 const KEYS = 10_000;
-const PAGE = 'valkey/moving-in.md';
+const PAGE = 'valkey/README.md';
 
 /** The release `old` of one of Bitnami's charts. Their images can't be had, so it runs another one. */
 export interface OldRelease {

@@ -39,7 +39,7 @@ export function lastKnownQuery(selector: string): string {
 }
 
 /**
- * Returns the address of a page of the manual, such as `valkey/alerts.md`. Manifests contain it, so the page must stay.
+ * Returns the address of a page of the manual, such as `runbooks/valkey.md`. Manifests contain it, so it must stay.
  */
 export function manualPageUrl(page: string): string {
   return `https://github.com/cdk8s-data/cdk8s-data/blob/main/docs/${page}`;

@@ -42,7 +42,7 @@ import { certificateNotRenewedAlert } from '../../workloads/cluster/certificate-
 import { PlanRequest } from '../../workloads/cluster/engine';
 
 /** The page with the runbooks. The anchor is the alert's name in lower case. */
-const RUNBOOKS = manualPageUrl('cassandra/README.md');
+const RUNBOOKS = manualPageUrl('runbooks/cassandra.md');
 
 const { CRITICAL, WARNING } = AlertSeverity;
 const MINUTE = 60,
@@ -76,7 +76,7 @@ export function monitoring(request: PlanRequest, metrics: MetricsRequest): Monit
   };
 }
 
-/** Returns the alerts of a cluster. docs/cassandra/README.md gives the reason for each threshold. */
+/** Returns the alerts of a cluster. docs/runbooks/cassandra.md has their runbooks. */
 function alerts(request: PlanRequest, runbooks: string): AlertPlan[] {
   const { name, namespaceName, replicas } = request;
   const series = seriesSelector(request);

@@ -6,7 +6,7 @@ const SCALING_PROOF = 'docs/reference/proof.md#kafka-day-two';
 const UPKEEP_PROOF = 'docs/reference/proof.md#kafka-upkeep';
 const PAGE = 'docs/kafka/changes.md';
 
-/** The operations on Kafka with built-in objects. docs/kafka/operations.md describes each. */
+/** The operations on Kafka with built-in objects. docs/kafka/changes.md describes them. */
 export const OPERATIONS: OperationPlan[] = [
   {
     name: 'safe restart',

@@ -6,8 +6,7 @@ import { Alert, MINUTE, THRESHOLD, volumeFillingAlert } from '../../core/metrics
 import { AlertSeverity, WorkloadPlan } from '../../core/plan';
 
 /*
- * The alerts that read redis_exporter and the kubelet. docs/valkey/alerts.md has their runbooks, and the reasons for
- * their thresholds.
+ * The alerts that read redis_exporter and the kubelet. docs/runbooks/valkey.md has their runbooks.
  */
 
 const { CRITICAL, WARNING } = AlertSeverity;

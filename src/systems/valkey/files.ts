@@ -56,7 +56,11 @@ const COPIED_REPLIES: Setting[] = [
   ['min-io-threads-avoid-copy-reply', 0],
 ];
 
-/** https://github.com/valkey-io/valkey/blob/8.0.1/sentinel.conf */
+/**
+ * https://github.com/valkey-io/valkey/blob/8.0.1/sentinel.conf
+ * A Sentinel of Valkey 9.1.0 still counts the reports of the others from the previous failover (`master_down`), so it
+ * can start the next one alone. Valkey 9.0.3 clears them.
+ */
 const sentinelSettings = (failoverSeconds: number): Setting[] => [
   ['tls-port', SENTINEL_PORT],
   // names stay the same when a pod is replaced, and the certificate contains them
@@ -109,6 +113,8 @@ function serverSettings({
     ['min-replicas-max-lag', maxLagSeconds(failoverSeconds)],
     ['repl-backlog-size', `${memory.backlogMebibytes}mb`],
     ['repl-diskless-sync-delay', 1],
+    // Compression is the slowest part of a full synchronization. Dual-channel replication stays off, because it shows
+    // Sentinel a second replica: https://github.com/valkey-io/valkey/issues/2338
     ...(omitsCompression ? [['rdbcompression', 'no'] as Setting] : []),
     // a cache leaves no keys on the disk of its node
     ['rdb-del-sync-files', 'yes'],

@@ -9,7 +9,7 @@ import { MonitoringPlan, WorkloadPlan } from '../../core/plan';
 import { certificateNotRenewedAlert } from '../../workloads/cluster/certificate-alert';
 import { taskAlerts } from '../../workloads/cluster/task-alerts';
 
-const RUNBOOKS = manualPageUrl('valkey/alerts.md');
+const RUNBOOKS = manualPageUrl('runbooks/valkey.md');
 
 /** Returns the monitoring of a plan that has its components, backups and tasks. */
 export function monitoring(plan: WorkloadPlan, metrics: MetricsRequest, eviction: ValkeyEviction): MonitoringPlan {

@@ -32,10 +32,10 @@ function answering(program: KubeObject[], pod: string, facts: string): FakeClust
 
 describe('a volume', () => {
   test.each([
-    ['db', POSTGRES, 'db-server-0', 15, 'postgresql/alerts.md#postgres'],
-    ['sessions', VALKEY, 'sessions-server-1', 15, 'valkey/alerts.md#valkey'],
-    ['events', KAFKA, 'events-broker-2', 15, 'kafka/operations.md#kafka'],
-    ['users', CASSANDRA, 'users-node-1', 40, 'cassandra/README.md#cassandra'],
+    ['db', POSTGRES, 'db-server-0', 15, 'runbooks/postgresql.md#postgres'],
+    ['sessions', VALKEY, 'sessions-server-1', 15, 'runbooks/valkey.md#valkey'],
+    ['events', KAFKA, 'events-broker-2', 15, 'runbooks/kafka.md#kafka'],
+    ['users', CASSANDRA, 'users-node-1', 40, 'runbooks/cassandra.md#cassandra'],
   ])("of %s is at risk below the alert's threshold", async (name, program, pod, percent, runbook) => {
     const withFree = (free: number) => firstLines(answering(program, pod, space(free / 5, 20)), name);
     expect(await withFree(percent + 0.5)).toBe('healthy:');
@@ -108,7 +108,7 @@ describe('a Ready server that may not be asked has logged', () => {
 });
 
 describe('on CloudNativePG', () => {
-  const step = (anchor: string) => `-> see docs/postgresql/cloudnative-pg.md#${anchor}`;
+  const step = (anchor: string) => `-> see docs/runbooks/postgresql.md#${anchor}`;
 
   function inPhase(phase: string): FakeCluster {
     const cluster = clusterWith(CLOUDNATIVE_PG);
@@ -120,7 +120,7 @@ describe('on CloudNativePG', () => {
     ['free-connections 0\n', 'postgresconnectionsnearlimit'],
     [space(0, 20), 'postgresvolumefilling'],
     ['stalled-seconds 10\n', 'postgresdiskstalled'],
-  ])('the step for %j is on its own page', async (facts, anchor) => {
+  ])('the step for %j is its runbook', async (facts, anchor) => {
     expect(await firstLines(answering(CLOUDNATIVE_PG, 'db-1', facts), 'db')).toContain(step(anchor));
   });
 

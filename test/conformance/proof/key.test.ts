@@ -60,10 +60,9 @@ test.each([
 });
 
 test.each([
-  ['new-ca-kafka', 'docs/certificates.md'],
+  ['new-ca-kafka', 'docs/tasks/credentials.md'],
   ['shop', 'docs/guide.md'],
   ['upgrades-valkey', 'docs/valkey/README.md'],
-  ['upgrades-valkey', 'docs/valkey/moving-in.md'],
 ])('%s is outdated by the commands of %s, but not by its prose', (name, page) => {
   expect(isOutdatedBy(name, page, changeCommands)).toBe(true);
   expect(isOutdatedBy(name, page, (text) => `${text}\nAnother sentence.\n`)).toBe(false);

@@ -27,6 +27,9 @@ test('a request is counted once, and not again for its consistency level', () =>
 });
 
 test('the manual has a runbook for each alert, and no other', () => {
-  const manual = readFileSync(join(__dirname, '../../../docs/cassandra/README.md'), 'utf8');
-  expect(manual.match(/(?<=^### )Cassandra\w+$/gm)).toEqual(alerts.map(({ name }) => name));
+  const manual = readFileSync(join(__dirname, '../../../docs/runbooks/cassandra.md'), 'utf8');
+  const onlyWithOperator = 'CassandraBackupOld';
+  expect(manual.match(/(?<=^### )Cassandra\w+$/gm)!.sort()).toEqual(
+    [...alerts.map(({ name }) => name), onlyWithOperator].sort(),
+  );
 });

@@ -1,4 +1,4 @@
-// Experiments with a ring that has grown and loses a member again, by the steps of "Fewer members".
+// Experiments with a ring that has grown and loses a member again, by the steps of "Decommission members".
 import { expected } from '../../../harness/guarantees/broken';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { Figures, seconds } from '../../../harness/record';

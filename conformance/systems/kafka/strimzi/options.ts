@@ -122,7 +122,7 @@ export async function removeClusterAndRevert(world: StrimziWorld): Promise<Figur
 
 export async function deleteCluster(world: StrimziWorld): Promise<Figures> {
   await world.sync([]);
-  const [deleteTopics] = commandsOfPage('kafka/strimzi.md').filter((one) => one.includes('strimzi.io/cluster='));
+  const [deleteTopics] = commandsOfPage('kafka/operators.md').filter((one) => one.includes('strimzi.io/cluster='));
   const commands = `${deleteTopics}\n${UNINSTALL.deleteObjects.replace('=db', `=${CLUSTER}`)}`;
   await runCommands(world.cluster, commands.replace(/-n shop/g, `-n ${NAMESPACE}`));
   const all = (kind: string) => ({ apiVersion: 'v1', kind, namespace: NAMESPACE });

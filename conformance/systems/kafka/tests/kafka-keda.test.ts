@@ -1,4 +1,4 @@
-// Compares the recipe of docs/kafka/autoscaling.md with KEDA's CRDs, and with the parameters of its Kafka scaler.
+// Compares the recipe of examples/kafka/keda.ts with KEDA's CRDs, and with the parameters of its Kafka scaler.
 import { readFileSync } from 'fs';
 import { join } from 'path';
 import { Yaml } from 'cdk8s';

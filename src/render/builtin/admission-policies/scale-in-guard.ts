@@ -99,7 +99,11 @@ function recordValidations({ configMapName, steps }: MemberRecordPlan): k8s.Vali
   }));
 }
 
-/** Renders the policy and its binding for a component whose members keep a record. */
+/**
+ * Renders the policy and its binding for a component whose members keep a record. If the policy is deleted and created
+ * again, an API server can use an old copy of the record until it restarts, so the setup Job checks the record too:
+ * https://github.com/kubernetes/kubernetes/issues/130887
+ */
 function recordGuard(plan: WorkloadPlan, component: ComponentPlan): PolicyOrBinding[] {
   const { memberRecord } = component;
   if (!memberRecord) return [];

@@ -18,7 +18,7 @@ import { INTERNODE_PORT } from '../identity';
 
 const readScript = scriptReader(join(__dirname, 'scripts'));
 
-const PAGE = 'docs/cassandra/README.md';
+const PAGE = 'docs/runbooks/cassandra.md';
 const MEMBER_DOWN_PAGE = `${PAGE}#cassandramemberdown`;
 
 export const CASSANDRA_LIVE: LiveDefinition = {

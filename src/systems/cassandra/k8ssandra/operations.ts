@@ -2,7 +2,7 @@ import { CASS_OPERATOR_SOURCE, SOURCE } from './release';
 import { Automation, OperationPlan } from '../../../core/plan';
 
 const { AUTOMATIC, HELPER, MANUAL } = Automation;
-const PAGE = 'docs/cassandra/k8ssandra.md';
+const PAGE = 'docs/cassandra/README.md';
 const RACKS = `${CASS_OPERATOR_SOURCE}/pkg/reconciliation/reconcile_racks.go`;
 
 /** The operations on Cassandra with k8ssandra-operator, with the same names as for built-in objects. */
@@ -23,7 +23,7 @@ export const OPERATIONS: OperationPlan[] = [
     name: 'failover',
     automation: AUTOMATIC,
     how: 'there is no leader: drivers use the other members',
-    source: `${PAGE}#guarantees`,
+    source: `${PAGE}#k8ssandra-operator`,
   },
   {
     name: 'zone awareness',
@@ -49,19 +49,19 @@ export const OPERATIONS: OperationPlan[] = [
     name: 'certificates',
     automation: AUTOMATIC,
     how: 'cert-manager renews them, and Cassandra loads the changed file',
-    source: `${PAGE}#security`,
+    source: `${PAGE}#k8ssandra-operator`,
   },
   {
     name: 'keyspaces',
     automation: HELPER,
     how: 'the same Job as on built-in objects, because the operator has no kind for them',
-    source: `${PAGE}#objects`,
+    source: `${PAGE}#k8ssandra-operator`,
   },
   {
     name: 'users and rights',
     automation: HELPER,
     how: 'the operator creates the superuser, and the Job all other roles and permissions',
-    source: `${PAGE}#objects`,
+    source: `${PAGE}#k8ssandra-operator`,
   },
   {
     name: 'larger volumes',
@@ -73,18 +73,18 @@ export const OPERATIONS: OperationPlan[] = [
     name: 'lost disk',
     automation: MANUAL,
     how: 'create a task `replacenode`; the operator replaces the PVC, and the member copies its data from the others',
-    source: `${PAGE}#a-lost-disk`,
+    source: `${PAGE}#replace-a-lost-disk-on-k8ssandra`,
   },
   {
     name: 'repair',
     automation: AUTOMATIC,
     how: 'Reaper repairs each keyspace every seven days, in small segments',
-    source: `${PAGE}#repair`,
+    source: `${PAGE}#k8ssandra-operator`,
   },
   {
     name: 'backup',
     automation: AUTOMATIC,
     how: 'Medusa copies snapshots to an object store; `restore` fills a new cluster of the same size with one of them',
-    source: `${PAGE}#backups-and-restore`,
+    source: `${PAGE}#backups`,
   },
 ];

@@ -16,6 +16,6 @@ if not members:
 if remaining:
     sys.exit(
         f"declared as decommissioned, but still in the ring with data: {', '.join(remaining)}. Do not lower replicas. "
-        'Remove decommissioned, and follow "Fewer members" in docs/cassandra/README.md'
+        "Remove decommissioned, and follow docs/cassandra/README.md#decommission-members"
     )
 print(f"no longer in the ring: {env['DECOMMISSIONED']}")

@@ -18,7 +18,7 @@ import { formatShortList } from '../../../support/model/words';
 
 const readScript = scriptReader(join(__dirname, 'scripts'));
 
-const PAGE = 'docs/kafka/operations.md';
+const PAGE = 'docs/runbooks/kafka.md';
 
 /** The check fails in a member that is cut off, so a second one is tried. */
 const MAX_MEMBERS_TRIED = 2;

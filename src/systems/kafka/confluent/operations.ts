@@ -2,7 +2,7 @@ import { DOCS, LATEST_DOCS } from './release';
 import { Automation, OperationPlan } from '../../../core/plan';
 
 const { AUTOMATIC, HELPER, MANUAL, NONE } = Automation;
-const PAGE = 'docs/kafka/confluent.md';
+const PAGE = 'docs/kafka/operators.md';
 const SCALING = `${LATEST_DOCS}/co-scale-cluster.html`;
 
 /**
@@ -20,7 +20,7 @@ export const OPERATIONS: OperationPlan[] = [
     name: 'safe drain',
     automation: HELPER,
     how: 'a PodDisruptionBudget for each type of member, which allows one eviction at a time, even if copies are not in sync',
-    source: `${PAGE}#limits`,
+    source: `${PAGE}#confluent-for-kubernetes`,
   },
   {
     name: 'failover',
@@ -45,13 +45,13 @@ export const OPERATIONS: OperationPlan[] = [
     name: 'brokers emptied before they go',
     automation: MANUAL,
     how: 'empty the brokers before you reduce replicas; the operator is reported not to do it with several racks',
-    source: `${PAGE}#remove-brokers`,
+    source: `${PAGE}#remove-brokers-on-confluent`,
   },
   {
     name: 'upgrade',
     automation: HELPER,
     how: 'a rolling restart with the new image; a person holds the brokers back until the controllers are done, and raises the metadata version',
-    source: `${PAGE}#upgrade`,
+    source: `${PAGE}#restart-or-upgrade-on-confluent`,
   },
   {
     name: 'settings',
@@ -87,7 +87,7 @@ export const OPERATIONS: OperationPlan[] = [
     name: 'lost disk',
     automation: MANUAL,
     how: 'delete the StatefulSet without its pods, then the PVC and the pod; a controller with an empty disk has lost its votes, because the quorum is static',
-    source: `${PAGE}#replace-a-lost-disk`,
+    source: `${PAGE}#replace-a-lost-disk-on-confluent`,
   },
   {
     name: 'balance of load',
@@ -99,6 +99,6 @@ export const OPERATIONS: OperationPlan[] = [
     name: 'backup',
     automation: NONE,
     how: 'Kafka has no backup; mirror the topics to another cluster',
-    source: `${PAGE}#limits`,
+    source: `${PAGE}#confluent-for-kubernetes`,
   },
 ];

@@ -16,7 +16,21 @@ export const CHART_VERSIONS: Readonly<Record<string, string>> = { '3.4.0': '0.20
  * Confluent for Kubernetes. It is proprietary, so neither its manifests nor its CRDs can be vendored, and it was not
  * run.
  * Sources: https://docs.confluent.io/operator/3.4/release-notes.html; the values and CRDs of the chart for 3.1.2. Later
- * charts have more CRDs.
+ * charts have more CRDs. The CRDs that the tests have used come from a public catalogue that names no release.
+ *
+ * None of Confluent's examples confirms these assumptions:
+ * - The operator accepts cert-manager's ECDSA keys, and restarts the members after a renewal.
+ * - The listener `external` advertises the names of the pods when it has no `externalAccess`.
+ * - The Admin REST API creates topics with mTLS and ACLs on KRaft, and Apache Kafka's tools work with Confluent Server.
+ * - The operator's init container complies with the Pod Security level `restricted`.
+ * - The operator's exporter publishes the metrics under the names that the alerts use.
+ *
+ * Confluent's own text does not confirm these:
+ * - Confluent Platform 8.2 contains Kafka 4.2, and the chart of 3.4.0 has the version above.
+ * - The operator does not empty brokers in a cluster with several racks, change a topic's partitions or replication
+ *   factor, or reset a removed setting of a topic. `check` assumes all three.
+ *
+ * The sync Job sets the ACLs, because a ConfluentRolebinding needs Confluent's Metadata Service with its own keys.
  */
 export const CONFLUENT: CatalogueEntry = {
   name: 'confluent',

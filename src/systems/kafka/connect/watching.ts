@@ -16,7 +16,7 @@ import { warnOfMissingDashboard } from '../../../core/metrics/panels';
 import { AlertSeverity, FilePlan, MonitoringPlan } from '../../../core/plan';
 import { jobFailedAlert } from '../../../workloads/cluster/task-alerts';
 
-const RUNBOOKS = manualPageUrl('kafka/connect.md');
+const RUNBOOKS = manualPageUrl('runbooks/kafka-connect.md');
 /** The label of all series, with the namespace and the name of the workers. */
 const WORKERS_LABEL = 'kafka_connect';
 

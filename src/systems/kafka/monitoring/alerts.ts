@@ -27,8 +27,8 @@ import { AlertPlan, AlertSeverity } from '../../../core/plan';
 import { overdueRenewalsQuery } from '../../../workloads/cluster/certificate-alert';
 
 /**
- * The alerts of a Kafka cluster. docs/kafka/alerts.md is generated from them; docs/kafka/operations.md contains the
- * runbooks.
+ * The alerts of a Kafka cluster. docs/reference/kafka-alerts.md is generated from them; docs/runbooks/kafka.md contains
+ * the runbooks.
  *
  * Each alert monitors the condition of a rule on the running cluster. Alerts about the whole cluster fire once and not
  * for each member.
@@ -329,7 +329,7 @@ export const ALERTS: readonly AlertDefinition[] = [
 ];
 
 /** The page with the runbooks. The anchor is the alert's name in lower case. */
-const RUNBOOKS = manualPageUrl('kafka/operations.md');
+const RUNBOOKS = manualPageUrl('runbooks/kafka.md');
 
 /**
  * Returns the alerts of a cluster. Alerts that don't apply are omitted, such as those for volumes in a cluster without

@@ -4,7 +4,7 @@ import { Alert, lastKnownQuery, MIN_RANGE_SECONDS, MINUTE } from '../../../core/
 import { AlertSeverity, WorkloadPlan } from '../../../core/plan';
 
 /*
- * The alerts that read kafka_exporter. docs/metrics.md has their runbooks.
+ * The alerts that read kafka_exporter. docs/runbooks/kafka.md has their runbooks.
  */
 
 export const CONSUMER_STOPPED = 'KafkaConsumerStopped';

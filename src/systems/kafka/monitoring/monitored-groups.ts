@@ -24,7 +24,7 @@ import { KafkaOperation, KafkaResource, WILDCARD } from '../kafka-resource';
 import { KafkaConsumeOptions } from '../kafka-topic';
 import { KafkaUser } from '../kafka-user';
 
-const RUNBOOKS = manualPageUrl('metrics.md');
+const RUNBOOKS = manualPageUrl('runbooks/kafka.md');
 /** Keeps the alerts of an object within the 256 KiB that `kubectl apply` can record. */
 const GROUPS_PER_OBJECT = 100;
 

@@ -8,6 +8,9 @@ import { script } from '../scripts';
 /*
  * kafkactl (Apache License 2.0) is a static program, which the Job copies from its image:
  * https://github.com/deviceinsight/kafkactl
+ *
+ * With Kafka 4.3.1's tools, 50 topics and the ACLs of 30 consumers took 84 JVMs and 164 CPU seconds. With kafkactl
+ * 5.20, ten times as many took 7 JVMs and 116 CPU seconds (bench/kafka-sync).
  */
 
 const KAFKACTL_PATH = '/opt/kafkactl/kafkactl';

@@ -8,7 +8,7 @@ import { partName } from '../../../render/builtin/names';
 import { CAPTURES } from '../identity';
 import { exporterSeries } from '../monitoring/exporter';
 
-const RUNBOOKS = manualPageUrl('kafka/capture.md');
+const RUNBOOKS = manualPageUrl('runbooks/kafka-connect.md');
 
 /**
  * Returns the alerts on the slots of captures. They read the database, because a connector can report that it runs for

@@ -16,7 +16,7 @@ import { parseImage } from '../../../support/model/read/image';
 
 const readScript = scriptReader(join(__dirname, 'scripts'));
 
-const ALERTS_PAGE = 'docs/valkey/alerts.md';
+const ALERTS_PAGE = 'docs/runbooks/valkey.md';
 const CONNECTIONS_RUNBOOK = `${ALERTS_PAGE}#valkeyconnectionsnearlimit`;
 
 /** A single server, or pods with a server, a Sentinel and a proxy each. */

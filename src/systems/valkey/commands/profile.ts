@@ -7,7 +7,10 @@ import { MAX_REPLICAS } from '../replication';
 
 const PAGE = 'docs/valkey/README.md';
 
-/** The library supports no operator for Valkey; docs/valkey/README.md has the reasons. */
+/**
+ * The library supports no operator for Valkey. Sentinel does the failover, and in August 2026 neither valkey-operator
+ * nor OT-CONTAINER-KIT's redis-operator had a stable API.
+ */
 export const VALKEY_PROFILE: SystemProfile = {
   id: 'valkey',
   existingSnippet:
@@ -32,7 +35,7 @@ export const VALKEY_PROFILE: SystemProfile = {
     ...itemsIf(replicas % 2 === 0 || replicas > MAX_REPLICAS, {
       id: 'size/unsupported',
       text: `the number of servers must be odd and at most ${MAX_REPLICAS}`,
-      source: `${PAGE}#choose-a-shape`,
+      source: `${PAGE}#high-availability-with-sentinel`,
     }),
   ],
   // Too few replicas are a gap of the size, and not of the operations.

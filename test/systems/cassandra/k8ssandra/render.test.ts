@@ -3,7 +3,6 @@ import { join } from 'path';
 import { Size } from 'cdk8s';
 import { Cpu, Deployment } from 'cdk8s-plus-27';
 import { declare, NO_GUARANTEES, STORE, ZONES } from './declare';
-import { cassandraMarkdown } from '../../../../build/mechanisms-md';
 import { CassandraClusterProps, DataStorage, Metrics } from '../../../../src';
 
 const ZONE = 'topology.kubernetes.io/zone';
@@ -224,10 +223,4 @@ describe('with metrics', () => {
       expect(page).toContain(`## ${alert}\n`);
     }
   });
-});
-
-test('the table of docs/cassandra/README.md is up to date: npm run generate', () => {
-  const page = readFileSync(join(__dirname, '../../../../docs/cassandra/README.md'), 'utf8');
-  expect(page).toContain('| repair |');
-  expect(cassandraMarkdown(page)).toBe(page);
 });

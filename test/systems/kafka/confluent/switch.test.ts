@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { CONFLUENT, declare, variablesOf } from './declare';
-import { confluentMarkdown } from '../../../../build/mechanisms-md';
 import { KafkaClusterProps } from '../../../../src';
 import { PlannedWorkload } from '../../../../src/render/planned-workload';
 import { STRIMZI } from '../strimzi/declare';
@@ -97,9 +96,4 @@ test('clients on Confluent get the same objects as on built-in objects', () => {
     expect.arrayContaining(['Certificate', 'ConfigMap', 'Deployment', 'NetworkPolicy']),
   );
   expect(confluent).toEqual(builtin);
-});
-
-test('the table of docs/kafka/confluent.md is up to date: npm run generate', () => {
-  const page = readFileSync(join(__dirname, '../../../../docs/kafka/confluent.md'), 'utf8');
-  expect(confluentMarkdown(page)).toBe(page);
 });

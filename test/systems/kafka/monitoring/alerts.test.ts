@@ -2,7 +2,6 @@ import { readFileSync } from 'fs';
 import { join } from 'path';
 import { App, Chart, Size, Testing } from 'cdk8s';
 import { alertsMarkdown } from '../../../../build/alerts-md';
-import { cluster, OPERATIONS, operationsMarkdown } from '../../../../build/operations-md';
 import { DataStorage, KafkaAuthentication, KafkaCluster, KafkaVersion } from '../../../../src';
 import { RULES } from '../../../../src/core/guarantees/rules';
 import { ALERTS, alerts, MonitoredCluster } from '../../../../src/systems/kafka/monitoring/alerts';
@@ -14,8 +13,8 @@ import {
 } from '../../../../src/systems/kafka/monitoring/metrics';
 import { dashboard } from '../../../../src/systems/kafka/monitoring/panels';
 
-const docs = join(__dirname, '../../../../docs/kafka');
-const OPERATIONS_PAGE = readFileSync(join(docs, 'operations.md'), 'utf8');
+const docs = join(__dirname, '../../../../docs');
+const RUNBOOKS = readFileSync(join(docs, 'runbooks/kafka.md'), 'utf8');
 const EVENTS: MonitoredCluster = {
   name: 'events',
   namespaceName: 'orders',
@@ -68,13 +67,11 @@ describe.each(EXPRESSIONS)('%s', (_, expression) => {
 describe.each(all)('$name', ({ name, rule, runbook, summary, forSeconds }) => {
   test('refers to an existing rule', () => expect(RULES.map(({ id }) => id)).toContain(rule));
 
-  test('has a section in docs/kafka/operations.md with the meaning, the automatic recovery and numbered steps', () => {
-    const [address, heading] = runbook.split('#');
-    expect(address).toMatch(/\/docs\/kafka\/operations\.md$/);
-    expect(heading).toBe(name.toLowerCase());
-    const section = new RegExp(`^### ${name}\n([^]*?)(?=^### |$(?![^]))`, 'm').exec(OPERATIONS_PAGE)?.[1];
-    const parts = ['**Meaning.** ', '**Automatic recovery.** ', '1. '];
-    expect(parts.filter((part) => !section?.includes(`\n${part}`))).toEqual([]);
+  test('has a section in docs/runbooks/kafka.md with the meaning and numbered steps', () => {
+    expect(runbook).toMatch(new RegExp(`/docs/runbooks/kafka\\.md#${name.toLowerCase()}$`));
+    // Alerts with the same steps have adjacent headings.
+    const section = new RegExp(`^### ${name}\n\n(?:### .*\n\n)*([^#][^]*?)^#`, 'm').exec(RUNBOOKS)?.[1];
+    expect(section).toMatch(/^[A-Z][^]*\n1\. /);
   });
 
   test('has a summary of one line, and a delay in whole minutes', () => {
@@ -83,36 +80,25 @@ describe.each(all)('$name', ({ name, rule, runbook, summary, forSeconds }) => {
   });
 });
 
-test('every section of docs/kafka/operations.md belongs to an alert', () => {
-  const sections = [...OPERATIONS_PAGE.matchAll(/^### (.*)$/gm)].map(([, heading]) => heading);
-  expect(sections).toEqual(ALERTS.map(({ name }) => name));
-});
-
-test('docs/kafka/operations.md is up to date (npm run generate updates it)', () => {
-  expect(operationsMarkdown(OPERATIONS_PAGE)).toBe(OPERATIONS_PAGE);
-  const stale = OPERATIONS_PAGE.replace(/<!-- made -->[^]*<!-- \/made -->/, '<!-- made -->\n\n<!-- /made -->').replace(
-    /^> (critical|warning).*$/gm,
-    '> of yesterday',
-  );
-  expect(stale).not.toBe(OPERATIONS_PAGE);
-  expect(operationsMarkdown(stale)).toBe(OPERATIONS_PAGE);
-});
-
-test('operations refer to existing alerts, and each alert belongs to an operation', () => {
-  expect([...new Set(OPERATIONS.flatMap(({ watched }) => watched))].sort()).toEqual(
-    ALERTS.map(({ name }) => name).sort(),
-  );
+test('every runbook of the cluster in docs/runbooks/kafka.md belongs to an alert', () => {
+  const [ofCluster] = RUNBOOKS.split('\n## Consumer lag\n');
+  expect(ofCluster.match(/(?<=^### ).*$/gm)!.sort()).toEqual(ALERTS.map(({ name }) => name).sort());
 });
 
 test('alerts that must not fire during maintenance have a delay that is longer than the longest grace period', () => {
-  const longest = Math.max(...cluster()._plan.components.map(({ termination }) => termination!.gracePeriodSeconds));
+  const cluster = new KafkaCluster(new Chart(new App(), 'c', { namespace: 'orders' }), 'events', {
+    version: KafkaVersion.V4_3_1,
+    replicas: 3,
+    storage: DataStorage.persistent(Size.gibibytes(100)),
+  });
+  const longest = Math.max(...cluster._plan.components.map(({ termination }) => termination!.gracePeriodSeconds));
   for (const name of ['KafkaUnderReplicated', 'KafkaBrokersFenced', 'KafkaMembersSilent']) {
     expect([name, all.find((alert) => alert.name === name)!.forSeconds > longest]).toEqual([name, true]);
   }
 });
 
-test('docs/kafka/alerts.md is up to date (npm run generate updates it)', () => {
-  expect(readFileSync(join(docs, 'alerts.md'), 'utf8')).toBe(alertsMarkdown());
+test('docs/reference/kafka-alerts.md is up to date (npm run generate updates it)', () => {
+  expect(readFileSync(join(docs, 'reference/kafka-alerts.md'), 'utf8')).toBe(alertsMarkdown());
 });
 
 test('each threshold has a reason', () => {

@@ -215,9 +215,9 @@ test('with annotations, the exporter has them, and the alerts with their runbook
   const rules: AlertRule[] = parse(find('ConfigMap', `${NAME}-alerts`).data[`shop-${NAME}-alerts.yaml`]).groups[0]
     .rules;
   expect(rules.map(({ annotations }) => annotations.runbook_url.split('/docs/')[1])).toEqual([
-    'metrics.md#kafkaconsumersunmonitored',
-    'metrics.md#kafkaconsumerstopped',
+    'runbooks/kafka.md#kafkaconsumersunmonitored',
+    'runbooks/kafka.md#kafkaconsumerstopped',
   ]);
-  const page = readFileSync(join(__dirname, '../../../../docs/metrics.md'), 'utf8');
+  const page = readFileSync(join(__dirname, '../../../../docs/runbooks/kafka.md'), 'utf8');
   for (const { alert } of rules) expect(page).toContain(`\n### ${alert}\n`);
 });

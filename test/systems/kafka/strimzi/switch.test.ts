@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { declare } from './declare';
-import { mechanismsMarkdown } from '../../../../build/mechanisms-md';
 import { KafkaAuthentication, KafkaClusterProps } from '../../../../src';
 import { PlannedWorkload } from '../../../../src/render/planned-workload';
 
@@ -84,9 +83,4 @@ test('Strimzi and built-in objects list the same operations, each with its sourc
     expect(how).not.toBe('');
     expect(source).toMatch(/^(https:\/\/github\.com\/strimzi\/|docs\/(kafka\/changes|reference\/proof)\.md)/);
   }
-});
-
-test('the table of docs/kafka/strimzi.md is up to date: npm run generate', () => {
-  const page = readFileSync(join(__dirname, '../../../../docs/kafka/strimzi.md'), 'utf8');
-  expect(mechanismsMarkdown(page)).toBe(page);
 });

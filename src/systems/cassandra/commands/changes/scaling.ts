@@ -1,7 +1,7 @@
 import { ManualScaling } from '../../../../core/changes/manual-scaling';
 import { describeRemovalSteps, OPERATOR_PROP_CODE } from '../../operations';
 
-/** "More members" and "Fewer members" of docs/cassandra/README.md. */
+/** "Add members" and "Decommission members" of docs/cassandra/README.md. */
 export const CASSANDRA_SCALING: ManualScaling = {
   stepsAfterScaleOut:
     'new members join one at a time and copy their data. Then run nodetool cleanup on one old member after the other, ' +

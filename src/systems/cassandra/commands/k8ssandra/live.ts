@@ -14,7 +14,7 @@ export const K8SSANDRA_LIVE: LiveDefinition = {
   },
   backups: { kinds: [BACKUP, SCHEDULE], read: readBackups },
   needs: readNeeds,
-  runbooks: { ...CASSANDRA_LIVE.runbooks, backup: 'docs/cassandra/k8ssandra.md#cassandrabackupold' },
+  runbooks: { ...CASSANDRA_LIVE.runbooks, backup: 'docs/runbooks/cassandra.md#cassandrabackupold' },
 };
 
 function readNeeds(cluster: KubeObject, inventory: Inventory): NeededObject[] {

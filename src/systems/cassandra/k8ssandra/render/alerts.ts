@@ -5,7 +5,7 @@ import { AlertPlan, AlertSeverity, MonitoringPlan, WorkloadPlan } from '../../..
 import { partName } from '../../../../render/builtin/names';
 import { BACKUP_AGE } from '../../identity';
 
-const RUNBOOKS = manualPageUrl('cassandra/k8ssandra.md');
+const RUNBOOKS = manualPageUrl('runbooks/cassandra.md');
 const DAY = 24 * 3600;
 
 /**

@@ -12,6 +12,7 @@ import { containerSecurity } from '../../../../render/builtin/pods/pod-security'
 /*
  * Backups with Medusa. Sources: pkg/medusa/reconcile.go; medusa/storage and medusa/purge.py of
  * https://github.com/thelastpickle/cassandra-medusa/tree/v0.29.1
+ * Medusa ignores the signal to stop, so each restart of a member with backups takes two minutes longer.
  */
 
 /** The operator's limit for uploads. Medusa's megabyte has 2^20 bytes. */

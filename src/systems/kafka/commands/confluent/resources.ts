@@ -11,7 +11,7 @@ const CONFLUENT_FIELDS: SettingsFields = {
   single: 'authorization podTemplate.podSecurityContext.runAsUser',
 };
 
-/** Confluent's resources, according to the sources in docs/kafka/confluent.md. The operator was not run. */
+/** Confluent's resources, according to its documentation and examples. The operator was not run. */
 export const CONFLUENT_RESOURCES: Record<string, ResourceSupport> = {
   'platform.confluent.io/KRaftController': { changes: CONTROLLER_KIND, settings: CONFLUENT_FIELDS },
   'platform.confluent.io/Kafka': {
