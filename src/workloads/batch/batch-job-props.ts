@@ -143,7 +143,7 @@ export interface BatchJobProps {
   readonly operator?: IBatchOperator;
   /**
    * Scrapes the driver's metrics, and adds alerts for a run that fails, is missed or makes no progress:
-   * `Metrics.ofSystem()`. The alerts also need kube-state-metrics. Not with `operator`.
+   * `Metrics.ofSystem()`. The alerts also need kube-state-metrics.
    * @default - no metrics and no alerts
    */
   readonly metrics?: Metrics;
