@@ -1,8 +1,9 @@
-// Runs the commands of docs/certificates.md.
-import { mkdtempSync, readFileSync } from 'fs';
+// Runs the commands of docs/tasks/credentials.md#replace-the-ca.
+import { mkdtempSync } from 'fs';
 import { dirname, join } from 'path';
 import { command } from '../harness/artifacts/command';
 import { LocalCluster } from '../harness/cluster/cluster';
+import { documentedSteps } from '../harness/documented';
 
 /** Three members that restart one after the other, on a busy machine. */
 const STEP_SECONDS = 1200;
@@ -24,12 +25,9 @@ const STEPS = [
 export type Step = (typeof STEPS)[number];
 
 export function commandsOfPage(): Record<Step, string> {
-  const page = readFileSync(join(__dirname, '../../docs/certificates.md'), 'utf8');
-  const blocks = [...page.matchAll(/^ *```sh\n([^]*?)^ *```/gm)].map(([, block]) => block);
+  const blocks = documentedSteps('tasks/credentials.md', 'Replace the CA');
   if (blocks.length !== STEPS.length) {
-    throw new Error(
-      `docs/certificates.md has ${blocks.length} blocks of commands, but STEPS has ${STEPS.length} names`,
-    );
+    throw new Error(`the manual has ${blocks.length} blocks of commands, but STEPS has ${STEPS.length} names`);
   }
   return Object.fromEntries(STEPS.map((step, index) => [step, blocks[index]])) as Record<Step, string>;
 }

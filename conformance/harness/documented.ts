@@ -28,7 +28,7 @@ export function shellBlocksOf(text: string): string[] {
 
 /** Returns the first shell commands below a heading of a page in docs/. */
 export function documentedCommands(page: string, heading: string): string {
-  return new RegExp(`# ${heading}\\n.*?\`\`\`sh\\n(.*?)\`\`\``, 's').exec(readPage(page))![1];
+  return shellBlocksOf(readPage(page).split(`# ${heading}\n`)[1])[0];
 }
 
 /** Returns the shell commands of each numbered step between a heading and the next one. */

@@ -1,20 +1,23 @@
-// The commands of docs/tasks that the suites run. A test compares them with the commands that each page says never ran.
+// The commands of docs/tasks that the suites run. A test compares them with all commands of those pages.
 import { commandsOfPage } from '../harness/documented';
 
-/** Returns the page, and for each pattern the only command that it matches. */
-function select<Name extends string>(page: string, patterns: Record<Name, RegExp>): Record<Name | 'page', string> {
-  const commands = commandsOfPage(page);
+/** Returns for each pattern the only command of a page, or of one of its sections, that it matches. */
+function select<Name extends string>(
+  [page, heading]: [page: string, heading?: string],
+  patterns: Record<Name, RegExp>,
+): Record<Name, string> {
+  const commands = commandsOfPage(page, heading);
   const entries = Object.entries<RegExp>(patterns).map(([name, pattern]) => {
     const matching = commands.filter((command) => pattern.test(command));
     if (matching.length !== 1) throw new Error(`${page} has ${matching.length} commands that match ${pattern}`);
     return [name, matching[0]];
   });
-  return { page, ...Object.fromEntries(entries) };
+  return Object.fromEntries(entries);
 }
 
-export const BACKUP = select('tasks/backup.md', {
-  status: /cdk8s-data status/,
-  take: /--from=cronjob/,
+export const BACKUP = select(['tasks/backup.md'], {
+  status: /status -n shop db$/,
+  take: /--from=cronjob\/db-backup/,
   takeBaseBackup: /kind: Backup/,
   startPod: /kubectl run/,
   list: /lsf/,
@@ -23,9 +26,12 @@ export const BACKUP = select('tasks/backup.md', {
   listBaseBackups: /get backups/,
 });
 
-export const RESTORE = select('tasks/restore.md', { wait: /status .*--wait/, status: /status .*db-restored$/ });
+export const RESTORE = select(['tasks/backup.md', 'Restore a backup'], {
+  wait: /status .*--wait/,
+  status: /status .*db-restored$/,
+});
 
-export const TABLE = select('tasks/restore-table.md', {
+export const TABLE = select(['tasks/backup.md', 'Restore one table'], {
   define: /^primary=/,
   download: /RCLONE cat/,
   dumpPointInTime: /kubectl apply/,
@@ -37,31 +43,34 @@ export const TABLE = select('tasks/restore-table.md', {
   dropCopy: /DROP SCHEMA/,
 });
 
-export const ROTATE = select('tasks/rotate-password.md', { wait: /status/, deleteSecrets: /delete secret/ });
+export const ROTATE = select(['tasks/credentials.md', 'Rotate a password without downtime'], {
+  wait: /status/,
+  deleteSecrets: /delete secret/,
+});
 
-export const UNINSTALL = select('tasks/uninstall.md', {
+export const UNINSTALL = select(['tasks/maintain.md', 'Uninstall a cluster'], {
   deleteObjects: /api-resources/,
   listData: /get pvc/,
 });
 
-export const SCALE = select('tasks/scale.md', { wait: /status/ });
+export const SCALE = select(['tasks/maintain.md', 'Scale a cluster'], { wait: /status/ });
 
-export const RESTART = select('tasks/restart.md', {
+export const RESTART = select(['tasks/maintain.md', 'Restart a cluster'], {
   status: /cdk8s-data status/,
   restart: /rollout restart/,
   wait: /rollout status/,
   restartOperated: /restartedAt/,
 });
 
-export const REPLACE_DISK = select('tasks/replace-disk.md', {
+export const REPLACE_DISK = select(['tasks/maintain.md', 'Replace a lost disk'], {
   status: /cdk8s-data status/,
   delete: /delete pvc/,
   wait: /wait --for/,
 });
 
-export const RESIZE = select('tasks/resize-volume.md', { grow: /grow-volumes/ });
+export const RESIZE = select(['tasks/maintain.md', 'Resize a volume'], { grow: /grow-volumes/ });
 
-export const DRAIN = select('tasks/drain-node.md', {
+export const DRAIN = select(['tasks/maintain.md', 'Drain a node'], {
   status: /--draining/,
   drain: /kubectl drain/,
   uncordon: /uncordon/,

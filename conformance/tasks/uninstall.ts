@@ -1,10 +1,9 @@
-// Follows docs/tasks/uninstall.md and rename.md with kubectl, which prunes nothing.
-import { readFileSync } from 'fs';
-import { join } from 'path';
+// Follows the uninstall and the rename of docs/tasks/maintain.md with kubectl, which prunes nothing.
 import { UNINSTALL } from './commands';
 import { BOTH, installed } from './programs';
 import { TaskWorld } from './world';
 import { PATIENCE_SECONDS } from './writers';
+import { sectionOf } from '../harness/documented';
 
 const CLUSTERS = ['db', 'sessions'];
 
@@ -17,8 +16,8 @@ export async function removeCluster(world: TaskWorld, name: string): Promise<voi
 
 /** Deletes the listed objects, except those of another cluster. The page's table must name each of them. */
 export async function deleteData(world: TaskWorld, name: string, otherCluster?: string): Promise<void> {
-  const page = readFileSync(join(__dirname, '../../docs/tasks/uninstall.md'), 'utf8');
-  const patterns = [...page.matchAll(/`<cluster>(-[\w*-]+)`/g)].map(([, suffix]) => suffix.replaceAll('*', '.*'));
+  const section = sectionOf('tasks/maintain.md', 'Delete the data');
+  const patterns = [...section.matchAll(/`<cluster>(-[\w*-]+)`/g)].map(([, suffix]) => suffix.replaceAll('*', '.*'));
   const inTable = new RegExp(`^persistentvolumeclaim/|/${name}(${patterns.join('|')})$`);
   const listed = (await world.run(UNINSTALL.listData, { 'db-': `${name}-` })).split('\n');
   const objects = listed.filter((object) => otherCluster === undefined || !object.includes(otherCluster));

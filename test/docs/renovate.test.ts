@@ -12,10 +12,10 @@ interface CustomManager {
   readonly depNameTemplate?: string;
 }
 
-const PAGE = join(__dirname, '../../docs/tasks/renovate.md');
+const PAGE = join(__dirname, '../../docs/tasks/upgrade.md');
 const PROGRAM = snippetsOf(PAGE)[0].statements!;
 const CONFIG: { customManagers: CustomManager[]; packageRules: { matchDepNames?: string[] }[] } = JSON.parse(
-  /```json\n([^]*?)```/.exec(readFileSync(PAGE, 'utf8'))![1],
+  readFileSync(join(__dirname, '../../examples/renovate.json'), 'utf8'),
 );
 
 /** Returns the images that Renovate finds in a program, as `name:tag` or `name:tag@digest`. */

@@ -11,7 +11,7 @@ import {
 } from '../../status/accidents/accidents';
 
 const NAME = 'shop';
-const PAGE = 'docs/postgresql/alerts.md';
+const PAGE = 'docs/runbooks/postgresql.md';
 const VOLUMES = volumeAccidents(`${PAGE}#postgresvolumefilling`);
 
 const BACKEND_CRASH: Accident = {

@@ -1,18 +1,16 @@
 // Runs the query and the repairs of the upgrade page in databases that the Jobs of 57dafa72 have opened.
-import { readFileSync } from 'fs';
-import { join } from 'path';
 import { Backend, DeclaredBackend, ExistingBackend, Importer } from './backend';
 import { install } from './comparison';
 import { DENIED, probe } from './probe';
 import { RELEASED, SHOP } from './programs';
+import { sectionOf } from '../../../harness/documented';
 import { expected } from '../../../harness/guarantees/broken';
 import { Figures } from '../../../harness/record';
 import { same } from '../processes/provider';
 
 /** Returns the query of the page, and the statements of its table. */
 export function readReview(): { query: string; repairs: string[] } {
-  const page = readFileSync(join(__dirname, '../../../../docs/tasks/upgrade.md'), 'utf8');
-  const [section] = page.split("# Review PostgreSQL's privileges\n")[1].split(/^#/m);
+  const section = sectionOf('tasks/upgrade.md', "Review PostgreSQL's privileges");
   const [, query, table] = /```sql\n(.*?)```(.*)/s.exec(section)!;
   return { query, repairs: [...table.matchAll(/`((?:ALTER|REVOKE) .*?)`/g)].map(([, sql]) => sql) };
 }

@@ -23,7 +23,7 @@ export const setUp = (server: Provider, program: ManagingProgram) =>
 
 /** Returns the commands of the manual that undo an adoption. */
 export function undoCommands(): string {
-  return documentedSteps('postgresql/adopt.md', 'Undo an adoption').join('');
+  return documentedSteps('postgresql/moving-in.md', 'Undo an adoption').join('');
 }
 
 const SCHEMA = `

@@ -1,9 +1,10 @@
 // Runs the commands of docs/postgresql/from-bitnami.md against a stand-in for Bitnami's chart.
-import { mkdtempSync, readFileSync } from 'fs';
+import { mkdtempSync } from 'fs';
 import { join } from 'path';
 import { APP_PASSWORD, bitnamiRelease, RELEASE } from './release';
 import { command } from '../../../harness/artifacts/command';
 import { LocalCluster } from '../../../harness/cluster/cluster';
+import { documentedSteps } from '../../../harness/documented';
 import { expected } from '../../../harness/guarantees/broken';
 import { namespaceOf } from '../../../harness/kubernetes/namespace';
 import { isReady } from '../../../harness/kubernetes/status';
@@ -25,8 +26,7 @@ const FINGERPRINT =
 
 /** Returns the page's blocks of shell commands: those before the database is declared, and the last one. */
 export function commandsOfPage(): { before: string; after: string } {
-  const page = readFileSync(join(__dirname, '../../../../docs/postgresql/from-bitnami.md'), 'utf8');
-  const blocks = [...page.matchAll(/^```sh\n([^]*?)^```/gm)].map(([, block]) => block);
+  const blocks = documentedSteps('postgresql/moving-in.md', "Migrate from Bitnami's Helm chart");
   return { before: blocks.slice(0, -1).join(''), after: blocks[blocks.length - 1] };
 }
 

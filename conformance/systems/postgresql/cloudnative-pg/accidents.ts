@@ -15,7 +15,7 @@ import { StatusWorld } from '../../../status/world';
 import { allConnectionsUsed, FEW_CONNECTIONS } from '../connections';
 
 const DECLARATION: Declaration = { namespace: 'accidents-cloudnative-pg', config: FEW_CONNECTIONS };
-const PAGE = 'docs/postgresql/cloudnative-pg.md';
+const PAGE = 'docs/runbooks/postgresql.md';
 const FIX = `write namespaceName: '${OPERATOR_NAMESPACE}' in CloudNativePg\\.existing`;
 
 /** The program has the default of `namespaceName`. */

@@ -2,5 +2,5 @@
 import { documentedSteps } from '../../../harness/documented';
 
 export function rescueCommands(): string {
-  return documentedSteps('tasks/restore.md', "Rescue a database that can't be restored").join('');
+  return documentedSteps('tasks/backup.md', "Rescue a database that can't be restored").join('');
 }

@@ -17,7 +17,7 @@ import {
 
 export const readScript = scriptReader(join(__dirname, 'scripts'));
 
-const ALERTS_PAGE = 'docs/postgresql/alerts.md';
+const ALERTS_PAGE = 'docs/runbooks/postgresql.md';
 
 export function instanceHealthCheck(member: RunningPod): HealthCheck {
   return { candidates: [member], script: healthCheckScript(readScript('health.sh')), timeoutSeconds: 70 };
@@ -54,7 +54,7 @@ export function instanceFaults(
   // these commits may also use up the connections
   const waiting = Number(findFact(output, 'waiting-commits'));
   if (waiting > 0) {
-    const runbook = 'docs/postgresql/cloudnative-pg.md#postgrescommitswait';
+    const runbook = `${ALERTS_PAGE}#postgrescommitswait`;
     return [{ ...baseFault, text: `has ${formatCount(waiting, 'commit')} that no standby confirms`, runbook }];
   }
   const error = findFact(output, 'silent') ?? '';

@@ -18,6 +18,8 @@ import { serviceHostName, METRICS, METRICS_ROLE, metricsSecret, PORT, PRIMARY } 
  * postgres_exporter for the instance on built-in objects: https://github.com/prometheus-community/postgres_exporter. It
  * has its own pod. As a container beside the server it could log in as the superuser through the socket, and a failed
  * pull of its image would take the only instance out of its Service.
+ *
+ * It reads its password only at its start. For a new one, delete its Secret and the setup Job, apply, and restart it.
  */
 
 /** `nobody`, as in the image. */

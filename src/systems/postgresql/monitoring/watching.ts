@@ -8,7 +8,7 @@ import { MonitoringPlan, WorkloadPlan } from '../../../core/plan';
 import { certificateNotRenewedAlert } from '../../../workloads/cluster/certificate-alert';
 import { taskAlerts } from '../../../workloads/cluster/task-alerts';
 
-const RUNBOOKS = manualPageUrl('postgresql/alerts.md');
+const RUNBOOKS = manualPageUrl('runbooks/postgresql.md');
 
 /**
  * Returns the monitoring of a plan that has its components, backups and tasks. An operator has its own exporter, so its

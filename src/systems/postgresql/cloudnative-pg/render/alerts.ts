@@ -15,7 +15,7 @@ import { maxBackupAgeSeconds } from '../../../../workloads/cluster/task-alerts';
 import { diskStalledAlert } from '../../monitoring/alerts';
 
 const { CRITICAL, WARNING } = AlertSeverity;
-const RUNBOOKS = manualPageUrl('postgresql/cloudnative-pg.md');
+const RUNBOOKS = manualPageUrl('runbooks/postgresql.md');
 
 /** A replica site has no primary and no commits, and all its instances are behind by design. */
 const PRIMARY_SITE_ALERTS = [

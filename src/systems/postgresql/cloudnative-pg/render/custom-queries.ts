@@ -34,7 +34,7 @@ function queriesByConfigMap(plan: WorkloadPlan): Record<string, string> {
 
 /**
  * The field `monitoring` of the Cluster. The operator would add its default queries, which GitOps tools report as a
- * difference.
+ * difference. A patch with further queries must append to `customQueriesConfigMap`, because the alerts read these.
  */
 export function queryReferences(plan: WorkloadPlan): object | undefined {
   if (!plan.monitoring) return undefined;

@@ -32,7 +32,7 @@ const DEFAULT_PARAMETERS = {
 
 /**
  * A frozen PgBouncer passes the operator's readiness probe, which only connects. Its metrics page queries the admin
- * console, which does not depend on PostgreSQL.
+ * console, which does not depend on PostgreSQL. A patch that enables TLS for the metrics must change this probe too.
  */
 const LIVENESS_PROBE: k8s.Probe = {
   failureThreshold: 4,

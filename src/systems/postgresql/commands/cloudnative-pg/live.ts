@@ -23,7 +23,7 @@ import { takesSnapshots } from '../../cloudnative-pg/backup-schedule';
 import { KEEP_TASK } from '../../cloudnative-pg/identity';
 import { instanceFaults, instanceHealthCheck, instanceLogSigns, POSTGRESQL_LIVE, readScript } from '../live';
 
-const PAGE = 'docs/postgresql/cloudnative-pg.md';
+const PAGE = 'docs/runbooks/postgresql.md';
 const [BACKUP, SCHEDULED_BACKUP] = ['Backup', 'ScheduledBackup'].map((kind) => `postgresql.cnpg.io/${kind}`);
 const OBJECT_STORE = 'barmancloud.cnpg.io/ObjectStore';
 const LOOPBACK_ADDRESS = '127.0.0.1';
@@ -117,9 +117,7 @@ function poolerFaults(output: CheckOutput): Fault[] {
   const host = findFact(output, 'unreachable');
   if (host === undefined) return [];
   const text = host === LOOPBACK_ADDRESS ? 'answers no client' : `gets no answer from ${host}`;
-  return [
-    { effect: 'impaired', member: output.member.name, text, runbook: `${PAGE}#connection-pooling-with-pgbouncer` },
-  ];
+  return [{ effect: 'impaired', member: output.member.name, text, runbook: `${PAGE}#postgrespoolerdown` }];
 }
 
 function readNeeds(cluster: KubeObject, inventory: Inventory): NeededObject[] {

@@ -17,17 +17,16 @@ function rulesOf(props: Partial<PostgresClusterProps>): AlertRule[] {
   return declare({ ...OPERATED, metrics: Metrics.ofSystem(), ...props }).find('PrometheusRule').spec.groups[0].rules;
 }
 
-test('each alert links to its section of the documentation', () => {
-  const page = readFileSync(join(__dirname, '../../../../../docs/postgresql/cloudnative-pg.md'), 'utf8');
+test('each alert links to its runbook, and each runbook has an alert', () => {
+  const page = readFileSync(join(__dirname, '../../../../../docs/runbooks/postgresql.md'), 'utf8');
   const sections = [...page.matchAll(/^### (Postgres\w+)$/gm)].map(([, name]) => [
     name,
-    `cloudnative-pg.md#${name.toLowerCase()}`,
+    `runbooks/postgresql.md#${name.toLowerCase()}`,
   ]);
   const [siteBehind] = pair().west.find('PrometheusRule').spec.groups[0].rules;
-  const own = [...rulesOf({ backup: { store: STORE, snapshots: {} }, pooler: {} }), siteBehind].filter(
-    ({ annotations }) => !annotations.runbook_url.includes('postgresql/alerts.md'),
-  );
-  expect(own.map(({ alert, annotations }) => [alert, annotations.runbook_url.split('/').at(-1)])).toEqual(sections);
+  const rules = [...rulesOf({ backup: { store: STORE, snapshots: {}, drill: {} }, pooler: {} }), siteBehind];
+  const links = rules.map(({ alert, annotations }) => [alert, annotations.runbook_url.split('/docs/')[1]]);
+  expect(Object.fromEntries(links)).toEqual(Object.fromEntries(sections));
 });
 
 test('a single instance without backups has no alerts for standbys or for the archive', () => {
