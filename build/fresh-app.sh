@@ -55,7 +55,7 @@ readme_program tarball
 
 echo 'The faster launcher of the manual writes the same.'
 ln -s "$repo/node_modules/tsx" node_modules/
-awk '/^```yaml$/ { on = 1; next } on && /^```$/ { exit } on' node_modules/cdk8s-data/docs/cdk8s.md > cdk8s.yaml
+awk '/^```yaml$/ { on = 1; next } on && /^```$/ { exit } on' node_modules/cdk8s-data/docs/install.md > cdk8s.yaml
 CDK8S_CHECK_UPGRADE=false "$repo/node_modules/.bin/cdk8s" synth
 diff -r "$work/source" dist
 rm node_modules/tsx

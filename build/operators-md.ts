@@ -1,4 +1,4 @@
-// Updates the tables of docs/operators/README.md from the catalogue.
+// Updates the tables of docs/gitops.md from the catalogue.
 import { head, row } from './markdown';
 import { OPERATOR_CATALOGUE } from '../src/catalogue/operators';
 import { CatalogueEntry, oldestVersion } from '../src/operators/vendor/entry';

@@ -11,7 +11,7 @@ export function warningsMarkdown(): string {
     'A warning reports a declaration that synthesizes, but may work badly. Its text has the problem and the fix, and ends with its ID in brackets.',
     'A release can change the text, add and remove IDs, and report more cases under one.',
     '',
-    '[Company rules](../company-rules.md#make-warnings-errors) shows how to make warnings errors, and how to acknowledge one.',
+    '[Concepts](../concepts.md#warnings) shows how to make warnings errors, and how to acknowledge one.',
     '',
     ...head('ID', 'What it reports'),
     ...Object.entries(WARNINGS).map(([id, meaning]) => row(anchor(id), meaning)),

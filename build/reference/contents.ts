@@ -16,7 +16,7 @@ const COMMON: Page = {
   name: 'common',
   title: 'Platforms, pods, stores and guarantees',
   folders: [],
-  manual: 'pods-and-images.md',
+  manual: 'concepts.md',
 };
 
 export const PAGES: Page[] = [
@@ -43,7 +43,7 @@ export const PAGES: Page[] = [
     folders: ['workloads/training', 'systems/training'],
     manual: 'training/README.md',
   },
-  { name: 'operators', title: 'Operators', folders: ['operators', 'catalogue'], manual: 'operators/README.md' },
+  { name: 'operators', title: 'Operators', folders: ['operators', 'catalogue'], manual: 'gitops.md' },
   { name: 'gitops', title: 'GitOps', folders: ['gitops'], manual: 'gitops.md' },
   COMMON,
 ];

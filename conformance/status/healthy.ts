@@ -9,7 +9,7 @@ import { installDatabases } from '../harness/local-servers';
 import { Figures, seconds } from '../harness/record';
 
 export const LAPTOP_COMMANDS = ['Connect to PostgreSQL', 'Connect to Valkey'].map((heading) =>
-  documentedCommands('connect.md', heading),
+  documentedCommands('guide.md', heading),
 );
 export const KEEP_VOLUME_COMMANDS = documentedCommands('troubleshooting.md', 'Keep the volume of a deleted PVC');
 

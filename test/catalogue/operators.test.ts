@@ -43,8 +43,8 @@ describe.each(OPERATOR_CATALOGUE.map((entry) => [entry.name, entry] as const))('
   });
 });
 
-test('the tables of docs/operators/README.md are up to date: npm run generate', () => {
-  const page = readFileSync(join(ROOT, 'docs/operators/README.md'), 'utf8');
+test('the tables of docs/gitops.md are up to date: npm run generate', () => {
+  const page = readFileSync(join(ROOT, 'docs/gitops.md'), 'utf8');
   expect(page).toContain('`strimzi`');
   expect(page).toBe(operatorsMarkdown(page));
 });

@@ -1,4 +1,4 @@
-// The table "Run without cert-manager" of docs/install.md.
+// The section "Run without cert-manager" of docs/install.md.
 import { App, Chart, Size } from 'cdk8s';
 import { Deployment, Secret } from 'cdk8s-plus-27';
 import {

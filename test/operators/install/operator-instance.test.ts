@@ -6,13 +6,11 @@ import { warningsOf } from '../../warnings';
 
 test('a checked version causes a warning if the README says that the operator never ran, and no annotation', () => {
   const readme = readFileSync(join(__dirname, '../../../README.md'), 'utf8');
-  const [, table] = /\| Never run \|\n.*\n([^]*?)\n\n/.exec(readme)!;
-  const neverRan = [...table.matchAll(/\| (\w+)[^|\n]*\|$/gm)].map(([, name]) => name.toLowerCase());
+  const [, names] = /operators never ran: ([^.]*)\./.exec(readme)!;
+  const neverRan = names.toLowerCase().split(' and ');
   const warnings = OPERATOR_CATALOGUE.flatMap((entry) =>
     warningsOf(() => expect(flagUntestedVersion('operator', entry, entry.checkedVersions[0])).toEqual({})),
   );
-  expect(warnings).toEqual(
-    [...new Set(neverRan)].map((name) => expect.stringContaining(`no version of ${name} has run with`)),
-  );
+  expect(warnings).toEqual(neverRan.map((name) => expect.stringContaining(`no version of ${name} has run with`)));
   expect(warnings).not.toEqual([]);
 });

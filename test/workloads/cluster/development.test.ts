@@ -54,7 +54,7 @@ const ONE = { replicas: 1, storage: volume(2), guarantees: { survives: Failure.N
 
 interface System {
   readonly name: string;
-  /** The resources that docs/development.md lists. */
+  /** The resources that the docstring of `development()` lists. */
   readonly size: object;
   development(chart: Chart, props?: DevelopmentClusterProps): DataCluster;
   /** The same with the constructor. */

@@ -43,7 +43,7 @@ beforeAll(async () => {
 afterAll(() => rmSync(safe, { recursive: true }));
 
 const followManual = (heading: string) =>
-  runCommands(world.local, documentedCommands('generated-secrets.md', heading), { cwd: safe });
+  runCommands(world.local, documentedCommands('grants.md', heading), { cwd: safe });
 const schemaVersion = () => world.ask('TABLE alembic_version');
 
 function jobsOf(secretName: string, namespace: string, holds: (jobs: KubeObject[]) => boolean) {
