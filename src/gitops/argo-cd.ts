@@ -64,6 +64,7 @@ export function argoCdAdapter(options: ArgoCdOptions): GitOpsAdapter {
         syncPolicy: {
           automated: { ...(stage !== 'definitions' && { prune: true }), selfHeal: true },
           // By default a failed sync is not retried. This retries with the newest revision until the sync succeeds.
+          // Retries of the old revision would block a fix: https://github.com/argoproj/argo-cd/issues/11494
           retry: { backoff: { duration: '10s', factor: 2, maxDuration: '3m' }, limit: -1, refresh: true },
           // another Application installs the CRDs
           syncOptions: ['SkipDryRunOnMissingResource=true'],

@@ -31,7 +31,8 @@ export const CERT_MANAGER: CatalogueEntry = {
     'orders.acme.cert-manager.io',
   ],
   apiVersionByCrd: { 'certificates.cert-manager.io': 'v1', 'issuers.cert-manager.io': 'v1' },
-  // by default the leader is elected in kube-system, to which managed clusters may deny access
+  // by default the leader is elected in kube-system, to which managed clusters may deny access. While this
+  // release replaces one that elects its leader there, there are two leaders for a moment.
   namespaces: ['cert-manager', 'kube-system'],
   namespaceArguments: ['--leader-election-namespace'],
   versionedImages: [

@@ -31,7 +31,8 @@ export interface SchemaRule {
   readonly message: string;
   /**
    * An expression that returns the error message, for messages that contain values. If its evaluation fails, `message`
-   * is used.
+   * is used. Write `'got %d'.format([self.replicas])`, because the API server's cost estimate counts
+   * `'got ' + string(self.replicas)` as a text of unlimited length.
    * @default - none
    */
   readonly messageExpression?: string;

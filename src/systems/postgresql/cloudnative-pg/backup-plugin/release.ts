@@ -29,6 +29,7 @@ export const BACKUP_PLUGIN: CatalogueEntry = {
   namespaces: ['cnpg-system'],
   versionedImages: ['ghcr.io/cloudnative-pg/plugin-barman-cloud', 'ghcr.io/cloudnative-pg/plugin-barman-cloud-sidecar'],
   tagPrefix: 'v',
+  // The release has this image in a Secret. `vendor` writes it into the Deployment, where it can be checked and moved.
   imageVariables: /^SIDECAR_IMAGE$/,
   controllers: [{ name: 'barman-cloud', mayHaveReplicas: true }],
   ports: [{ number: 9090, from: 'operator', to: 'plugin', deployments: ['barman-cloud'] }],
