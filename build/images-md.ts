@@ -35,7 +35,7 @@ export function imagesMarkdown(): string {
     'The tag of a system follows its declared version. [`imageRegistry` and `images`](../pods.md#images) move or pin the images.',
     '[None of them has run in the tests](limits.md#what-has-run); the manifests were compared with their Dockerfiles, some for an earlier version.',
     '',
-    '## Defaults',
+    '## Images that the library chooses',
     '',
     ...table(false),
     '',

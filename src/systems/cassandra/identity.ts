@@ -11,6 +11,7 @@
  *   Passwords are in the Secrets `<id>-admin-password` and `<id>-<user>-password`.
  * - With k8ssandra-operator, the pods are `<id>-<id>-<rack>-sts-<N>`, with the PVCs `server-data-<pod>`. The superusers
  *   and their Secrets are `<id>-superuser`, `<id>-medusa` and `<id>-reaper`.
+ * - The ConfigMap `<id>-initialized` records that such a cluster has keyspaces.
  * - Its backups `<id>-backup-<seconds since 1970>` are in `<bucket>/<folder>/<pod>/`. The folder is the store's `path`,
  *   or `<ns>-<id>`.
  */
