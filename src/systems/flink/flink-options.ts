@@ -140,7 +140,7 @@ export interface FlinkOptions {
   readonly ignoreUnclaimedState?: boolean;
   /**
    * Whether the job skips the records that Kafka has deleted before it has read them. Remove it when the job runs
-   * again, because it also hides each later loss.
+   * again, because it also hides each later loss. Deleted records are detected with Kafka's Java client 2.6 or later.
    * @default false - the job fails at each start, and keeps its state
    */
   readonly ignoreDeletedRecords?: boolean;
@@ -232,7 +232,8 @@ export interface FlinkSqlOptions extends FlinkOptions {
    *
    * Each topic, store and PostgreSQL database in `reads` and `writes` is a table without columns that has the options
    * for the connection. A table inherits them with `LIKE` and the name in backticks: `<cluster>/<topic>`,
-   * `<cluster>/<database>`, or the address of a store, such as `s3://<bucket>/<path>`.
+   * `<cluster>/<database>`, or the address of a store, such as `s3://<bucket>/<path>`. The JDBC catalog and the
+   * connector `postgres-cdc` need a password in their own options.
    */
   readonly statements: string;
 }

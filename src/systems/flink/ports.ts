@@ -1,7 +1,11 @@
 import { LEADER, WORKER } from './identity';
 import { Audience, PortPlan } from '../../core/plan';
 
-/** Flink's default ports, and fixed numbers for the ports that Flink would choose at random. */
+/*
+ * The ports are fixed, because NetworkPolicies can't name those that Flink would choose at random. Their traffic is
+ * plaintext, because Flink's encryption needs passwords in the configuration.
+ */
+
 export const LEADER_RPC_PORT = 6123;
 export const BLOB_PORT = 6124;
 export const REST_API_PORT = 8081;

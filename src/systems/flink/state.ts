@@ -107,7 +107,7 @@ export function flinkFileSystem(store: ObjectStoreRequest): FileSystem {
         // The plugin bundles hadoop-azure 3.3.4, which gets the identity from the node. Workload identity needs 3.4.1
         // (HADOOP-18610). The provider class has the same name as in Hadoop, because Flink 1.20.0 and 2.3.0 relocate
         // only Hadoop's dependencies. The tenant is a required setting, but it can be empty: the node then uses its own
-        // tenant.
+        // tenant. Flink 1.x can't read an empty value, so its users write the tenant in `config`.
         settings: {
           'fs.azure.account.auth.type': 'OAuth',
           'fs.azure.account.oauth.provider.type': 'org.apache.hadoop.fs.azurebfs.oauth2.MsiTokenProvider',

@@ -28,7 +28,7 @@ export interface KafkaStreamsHttpOptions {
   readonly port: number;
   /**
    * A path that responds with a status from 200 to 399 only in the state RUNNING, such as `/ready`. A rolling update
-   * waits for it.
+   * waits for it. A drain evicts no pod while several are not Ready, as in a rebalance.
    * @default - none: a rolling update waits 30 s after each pod has started
    */
   readonly readinessPath?: string;
@@ -67,7 +67,8 @@ export interface KafkaStreamsOptions {
    */
   readonly topologyVersion?: string;
   /**
-   * Number of stream threads in each pod. The number of pods is the parallelism divided by it, rounded up.
+   * Number of stream threads in each pod. The number of pods is the parallelism divided by it, rounded up. Threads
+   * beyond the number of tasks are idle, and joined topics share their tasks.
    * @default 1
    */
   readonly threadsPerPod?: number;

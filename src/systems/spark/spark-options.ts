@@ -98,7 +98,7 @@ export interface SparkOptions {
   readonly eventLogs?: IStore;
   /**
    * Additional settings of Spark. Settings that the library derives are rejected, and so are settings that contain
-   * secrets.
+   * secrets. With `spark.kubernetes.executor.deleteOnTermination` set to `false`, ended executors keep their logs.
    * @see https://spark.apache.org/docs/latest/configuration.html
    * @default - none
    */

@@ -43,7 +43,8 @@ export interface SavepointRequest {
 export interface SavepointOptions {
   /**
    * Whether an operator cancels its job and starts it from this path, once for each name and path, also if the store
-   * has later state. Built-in objects always do that.
+   * has later state. The operator doesn't roll such a deployment back by itself. Built-in objects always start from the
+   * path.
    * @default false - an operator reads the path only when it first deploys the job
    */
   readonly redeploy?: boolean;

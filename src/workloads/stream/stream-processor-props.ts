@@ -23,7 +23,7 @@ export interface StreamProcessorProps {
   readonly application: IStreamApplication;
   /**
    * The number of parallel instances of the program: a whole number of 1 or more. With Flink and `state`, a change
-   * needs a higher `release`.
+   * needs a higher `release`. With Spark, it is the number of tasks that run at once in all executors.
    */
   readonly parallelism: number;
   /**
@@ -109,7 +109,7 @@ export interface StreamProcessorProps {
   /**
    * How far it may be behind its sources: the time from the timestamp of a record until the record is processed, in
    * whole seconds. The critical alert `StreamLagging` fires when that is exceeded for ten minutes. Needs `metrics`. The
-   * manual of each system describes how it is measured.
+   * runbook of each system describes how it is measured. Flink measures no idle sources, and none without timestamps.
    * @default - no alert on lag
    */
   readonly maxLag?: Duration;

@@ -149,7 +149,8 @@ export function resolveTrainingRequest(
     },
     gangScheduler,
     queue,
-    // Lost pods and node drains interrupt the work. It continues after them, not during them.
+    // Lost pods and node drains interrupt the work. It continues after them, not during them. The pods get
+    // no PDB, because it would turn one drain into several interruptions.
     guarantees: { survives: Failure.NONE, keepsAcknowledgedWrites: false, servesDuringMaintenance: false },
     site,
     acceptedRisks: resolveAcceptedRisks(props.acceptedRisks),

@@ -230,6 +230,7 @@ export interface TrainingJobProps {
    * Stops a trainer that hangs, so that its accelerators are not idle. In each pod, the trainer touches the file
    * `PROGRESS_FILE` after each step. If it has not done so for this time, the job restarts from its last checkpoint,
    * which counts as an attempt. The time must be longer than the start of the trainer, a checkpoint and an evaluation.
+   * In elastic jobs and with `TrainingOperator`, it also runs while pods wait for a replaced node.
    * Whole seconds. The image needs `sh` and `stat`. With several roles, a pod is watched only after its first touch.
    * @default - only `deadline` ends a trainer that hangs
    */
