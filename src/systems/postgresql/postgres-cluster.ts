@@ -92,7 +92,8 @@ export interface PostgresClusterOptions extends PostgresOptions {
   readonly allowsCaptures?: boolean;
   /**
    * Lets the superuser `postgres` log in over TLS with a password: `{}` for a random one. No grant limits it, and the
-   * pooler refuses it. Only with an operator.
+   * pooler refuses it. Removing the prop ends no open session. At a replica site, the password is that of the primary
+   * site. Only with an operator.
    * @default - the superuser has no password; use `kubectl exec`
    */
   readonly superuserLogin?: PostgresSuperuserLogin;

@@ -14,7 +14,10 @@ import {
  * Options of all types of external access.
  */
 export interface PostgresExternalAccessOptions {
-  /** The DNS name that clients connect to, such as `db.example.com`. The server's certificate gets it. */
+  /**
+   * The DNS name that clients connect to, such as `db.example.com`. The server's certificate gets it; with
+   * `Certificates.secrets()`, add it yourself.
+   */
   readonly host: string;
   /**
    * Whether external-dns publishes the name, by annotations of the Service.

@@ -88,7 +88,8 @@ export interface PostgresBackupOptions {
    */
   readonly snapshots?: PostgresSnapshotOptions;
   /**
-   * A regular trial restore of the newest backup.
+   * A regular trial restore of the newest backup. It is stopped after four hours, or after four times the estimated
+   * duration of a restore if that is longer.
    * @default - none
    */
   readonly drill?: PostgresDrillOptions;
@@ -170,7 +171,8 @@ export interface PostgresPoolerOptions {
 export interface PostgresSuperuserLogin {
   /**
    * A Secret of the type `kubernetes.io/basic-auth`, with `username: postgres`, the key `password`, and the label
-   * `cnpg.io/reload: "true"`.
+   * `cnpg.io/reload: "true"`. While it is missing, the former password stays. With another `username`, the primary
+   * applies no later changes.
    * @default - the operator creates the Secret `<cluster>-superuser` with a random password
    */
   readonly passwordSecret?: ISecret;

@@ -48,7 +48,11 @@ export class PostgresSchema {
 
   /**
    * Lets a workload own the schema: it can create tables, and read, change and drop all tables in it. It can alter only
-   * those that it has created. It gets the same user and variables as with a grant of the database.
+   * those that it has created, and in `public` or a schema with extensions it can drop only those. It gets the same
+   * user and variables as with a grant of the database.
+   *
+   * The database's readers can then read the tables that the user already has there. If the user later gets
+   * `grantReadWrite()` on the database instead, its objects go to the database's owner, and a revert leaves them there.
    * @param workload anything with pods, as `GrantOptions` lists
    */
   public grantReadWrite(workload: IConstruct, options: PostgresGrantOptions = {}): PostgresUser {

@@ -27,7 +27,8 @@ export interface ValkeyBackupOptions {
    */
   readonly speed?: Size;
   /**
-   * A regular trial restore of the newest backup.
+   * A regular trial restore of the newest backup. It is stopped after four hours, or after four times the estimated
+   * duration of a restore if that is longer.
    * @default - none
    */
   readonly drill?: DrillOptions;

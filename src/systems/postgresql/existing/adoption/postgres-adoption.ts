@@ -10,7 +10,8 @@ export interface PostgresAdoption {
   /**
    * Objects that the adoption leaves unchanged, as the Job's log names them: `function public.login(pg_catalog.text)`,
    * `policy tenant on public.notes`, `objects of analyst`. A function, view or table keeps its owner, so it works as
-   * before, but the program's users can't alter it.
+   * before, but the program's users can't alter it. To find such objects, the Job reads the function of a policy or
+   * trigger, but not the functions that this one calls.
    * @default - none: the Job refuses a database with an object whose effect depends on its owner
    */
   readonly keep?: string[];
