@@ -68,22 +68,23 @@ export class AlertThreshold {
 }
 
 /**
- * Changes to one alert. Its summary follows them.
+ * Changes to one alert. Its summary follows them. To read the defaults, synthesize without changes, and find the
+ * alert's rule in the PrometheusRule, or with `Scrape.annotations()` in the ConfigMap with the alerts.
  */
 export interface AlertOptions {
   /**
    * The value at which its condition holds. Only for alerts that have one.
-   * @default - the one in its runbook
+   * @default - the value in `expr` of its synthesized rule
    */
   readonly threshold?: AlertThreshold;
   /**
    * How long its condition must hold before it fires (`for` in Prometheus): whole seconds, 0 or more.
-   * @default - the time in its runbook
+   * @default - `for` of its synthesized rule
    */
   readonly after?: Duration;
   /**
    * Its label `severity`.
-   * @default - the one in its runbook
+   * @default - that label of its synthesized rule
    */
   readonly severity?: AlertSeverity;
   /**

@@ -27,6 +27,7 @@ const DEVELOPMENT_SIZE: MemberSize = { cpuMillis: 200, memoryMebibytes: 1152 };
 
 /**
  * Properties of a `CassandraCluster`. `replicas` is the number of members: a multiple of the platform's zones.
+ * Without `resources`, a member has two cores and 8 GiB.
  */
 export interface CassandraClusterProps extends ClusterProps, CassandraOptions {}
 

@@ -51,7 +51,7 @@ import { asClusterEngine } from '../../workloads/cluster/library-engine';
 const DEVELOPMENT_SIZE: MemberSize = { cpuMillis: 50, memoryMebibytes: 768 };
 
 /**
- * Properties of a `KafkaCluster`.
+ * Properties of a `KafkaCluster`. Without `resources`, a broker has one core and 4 GiB.
  */
 export interface KafkaClusterProps extends ClusterProps, KafkaClusterOptions {}
 

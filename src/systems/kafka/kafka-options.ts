@@ -13,7 +13,7 @@ export interface KafkaRebalanceOptions {
    * The bandwidth of each broker for moving partitions, in bytes per second, for incoming and outgoing data: at least 1
    * kB. If clients write more than this to a broker, its new copies never catch up.
    * @default - 50 MB, the example in Kafka's documentation, which is less than half of what a gigabit network or a
-   * standard cloud volume (125 MB/s) supports
+   * standard cloud volume (125 MB/s) supports. Strimzi has no limit, and Confluent's operator has its own
    */
   readonly bytesPerSecond?: number;
   /**

@@ -52,7 +52,8 @@ import { memberAddresses } from '../../workloads/cluster/members/addresses';
 const DEVELOPMENT_SIZE: MemberSize = { cpuMillis: 50, memoryMebibytes: 128 };
 
 /**
- * Properties of a `ValkeyCluster`. `replicas` counts the primary too: 1, or 3, 5 or 7 with Sentinel.
+ * Properties of a `ValkeyCluster`. `replicas` counts the primary too: 1, or 3, 5 or 7 with Sentinel. Without
+ * `resources`, a server has 1 GiB. Sentinel and the proxy add 192 MiB to each pod.
  *
  * The defaults of `guarantees` differ from those of other clusters: `keepsAcknowledgedWrites` is false, and true is
  * refused. One instance survives no failure and does not serve during maintenance.

@@ -5,7 +5,8 @@ export interface ClusterGuards {
   /**
    * Reject a smaller number of members, unless the removed members were listed in the StatefulSet's annotation
    * `cdk8s-data/draining` before. Kafka's Job must also have moved their data, and Cassandra's members must have left
-   * the ring. Requests through `/scale` (`kubectl scale`, autoscalers) can never remove members.
+   * the ring. Requests through `/scale` (`kubectl scale`, autoscalers) can never remove members. The guard can't see
+   * whether `nodetool cleanup` has run, and a missing Job or ring ConfigMap doesn't stop the change.
    * @default false
    * @throws if the Kubernetes version of the platform is older than 1.30
    */

@@ -18,7 +18,7 @@ export interface StrimziWatchOptions {
   readonly watchesAll?: boolean;
   /**
    * Whether Strimzi's Drain Cleaner is installed elsewhere. It rejects evictions, and Strimzi restarts the pods one by
-   * one instead.
+   * one instead. While it doesn't answer, only the PodDisruptionBudget limits evictions.
    * @default false
    */
   readonly drainCleaner?: boolean;

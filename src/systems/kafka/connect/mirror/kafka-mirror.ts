@@ -75,7 +75,9 @@ function checkNoLoop(
 
 /**
  * Options of a mirror. `config` takes settings of MirrorMaker, such as `offset.lag.max`, for both of its connectors.
- * The copy is compressed with gzip, unless `producer.override.compression.type` names another codec.
+ * The copy is compressed with gzip, unless `producer.override.compression.type` names another codec. A record
+ * may have 16 MiB without compression, or the target's `message.max.bytes` if that is higher. Leave a margin in that
+ * limit, because compression makes random data slightly larger.
  */
 export interface KafkaMirrorOptions extends CommonConnectorOptions {
   /** The cluster to copy from. The target is the cluster of the workers. */
