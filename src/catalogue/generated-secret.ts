@@ -23,7 +23,7 @@ import { RandomValue } from '../workloads/keys/random-value';
 export interface GeneratedSecretProps {
   /**
    * The keys with their formats: `{ 'fernet-key': RandomValue.base64Url(32) }`. A value that exists is never changed,
-   * and stays in the Secret when its key is removed here.
+   * and stays in the Secret when its key is removed here. Key pairs, such as RSA or VAPID, need a Secret of your own.
    */
   readonly keys: Record<string, RandomValue>;
   /**

@@ -12,6 +12,9 @@ import { TypedKind } from '../../operators/own/typed-kind';
  *   k8s.io/apimachinery since 0.34.
  * - Text with a format is a string. The API server accepts more forms than metav1.Duration and metav1.Time can decode,
  *   such as `2d`, and one object that can't be decoded stops the informer for all objects.
+ *   `strfmt.ParseDuration` of k8s.io/kube-openapi reads all durations.
+ *
+ * The file replaces all other files of its package. `controller-gen object` adds the deep-copy functions.
  */
 
 const IMPORTS: Record<string, string> = {

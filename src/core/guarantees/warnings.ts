@@ -79,7 +79,9 @@ export class Warnings {
   }
 
   /**
-   * Accepts the warnings with an ID. They are no errors, and are not printed after this call.
+   * Accepts the warnings with an ID. They are no errors, and are not printed after this call. A constructor prints its
+   * warnings at once, so acknowledge those on the chart before you create the construct. A warning about a value, such
+   * as a platform or a store, belongs to the app.
    *
    * @param id the ID in brackets at the end of the warning, such as `config/unknown`. An ID that no warning
    * has is without effect

@@ -86,7 +86,8 @@ export interface OperatorController {
   /** The image, with tag or digest. */
   readonly image: string;
   /**
-   * The command and its arguments. Kubernetes does not expand `$(NAME)` in it.
+   * The command and its arguments. Kubernetes does not expand `$(NAME)` in it. A controller that kubebuilder generated
+   * needs `--leader-elect`, `--metrics-bind-address=:8080` and `--metrics-secure=false`.
    * @default - the command of the image
    */
   readonly command?: string[];

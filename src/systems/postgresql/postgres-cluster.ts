@@ -122,7 +122,8 @@ export class PostgresCluster extends DataCluster implements IPostgresCluster {
   /**
    * Declares PostgreSQL for development: one instance with 50m CPU, 256 MiB of memory and a volume of 2 GiB, which
    * survives no failure. It has the same names and grants as a cluster from the constructor, and `props` can override
-   * each value.
+   * each value. It accepts 30 connections, and more with more memory. The version has no default, because a default
+   * would upgrade your data with the library.
    * @throws if the declaration is not valid; the error contains the construct's path, the problem and the fix
    */
   public static development(scope: Construct, id: string, props: PostgresDevelopmentProps): PostgresCluster {

@@ -81,7 +81,7 @@ export class ValkeyCluster extends DataCluster implements IValkeyCluster {
   /**
    * Declares Valkey for development: one server with 50m CPU, 128 MiB of memory and a volume of 2 GiB, which survives
    * no failure and evicts no keys. It has the same names and grants as a cluster from the constructor, and `props` can
-   * override each value.
+   * override each value. It accepts 100 connections, and more with more memory.
    * @throws if the declaration is not valid; the error contains the construct's path, the problem and the fix
    */
   public static development(scope: Construct, id: string, props: ValkeyDevelopmentProps): ValkeyCluster {

@@ -42,7 +42,7 @@ export interface CreatedCheckpointOptions extends CheckpointOptions {
   /**
    * The name of the StorageClass. It must support volumes for many nodes: Azure Files, EFS, Filestore, NFS, CephFS.
    * The pods don't run as root, so the root of the volume must be writable for them. Filestore and NFS may ignore
-   * `fsGroup`: see docs/kubernetes-platforms.md.
+   * `fsGroup`: see docs/platforms.md#shared-volumes-that-ignore-fsgroup.
    * @default - the class of the platform. Synthesis fails if that class is known to support only one node, as on AKS,
    * EKS and GKE
    */

@@ -26,7 +26,8 @@ export interface FlinkWatchOptions {
   readonly standalone?: boolean;
   /**
    * Enables the autoscaler for all stream processors that use this declaration. For other settings, declare the
-   * operator a second time with `existing`.
+   * operator a second time with `existing`. The processors then lack the alert `FlinkWorkersMissing`, and without
+   * `standalone` their TaskManagers have no PodDisruptionBudget.
    * @default - no autoscaler: the parallelism is the declared one
    */
   readonly autoscaling?: FlinkAutoscaling;
