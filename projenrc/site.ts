@@ -57,6 +57,7 @@ function defineWorkflow(project: cdk8s.ConstructLibraryCdk8s, install: github.wo
     runsOn: RUNS_ON, // it has Chrome
     permissions: { contents: JobPermission.READ },
     timeoutMinutes: 20,
+    env: { SITE_BASE: '/${{ github.event.repository.name }}/' }, // GitHub Pages serves a site below its repository's name
     steps: [
       ...install,
       { run: 'npm run site' },

@@ -12,6 +12,8 @@ jobs:
     runs-on: ubuntu-24.04
     permissions:
       contents: read
+    env:
+      SITE_BASE: /${{ github.event.repository.name }}/
     steps:
       - name: Checkout
         id: checkout

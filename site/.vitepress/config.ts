@@ -1,14 +1,15 @@
 // The website of the manual. CONTRIBUTING.md has its commands.
-import { basename, join } from 'node:path';
+import { join, posix } from 'node:path';
 import { defineConfig } from 'vitepress';
 import { DOCS, PACKAGE, renameReadme, REPOSITORY, ROOT } from './manual';
 import { MARKDOWN } from './markdown';
 import { buildSidebar, readIndex } from './navigation';
 import { MINI_SEARCH } from './search';
+import { withPropsAsSections } from './tables';
 
 const SITE = join(ROOT, 'site');
-/** GitHub Pages serves a repository's site below its name. */
-const BASE = `/${basename(REPOSITORY)}/`;
+/** The folder of the server in which the site will be. VitePress writes it into all addresses. */
+const BASE = posix.join('/', process.env.SITE_BASE ?? '', '/');
 
 const index = readIndex();
 /** The index lists all pages except itself. */
@@ -43,7 +44,8 @@ export default defineConfig({
       provider: 'local',
       options: {
         miniSearch: MINI_SEARCH,
-        _render: (markdown, env, md) => (searchedPages.has(env.relativePath) ? md.render(markdown, env) : ''),
+        _render: (markdown, env, md) =>
+          searchedPages.has(env.relativePath) ? withPropsAsSections(md.render(markdown, env)) : '',
       },
     },
   },

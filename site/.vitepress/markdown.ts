@@ -4,6 +4,7 @@ import { dirname, join, relative, resolve, sep } from 'node:path';
 import { slug } from 'github-slugger';
 import type { MarkdownOptions, MarkdownRenderer } from 'vitepress';
 import { DOCS, renameReadme, REPOSITORY, ROOT } from './manual';
+import { prepareTables } from './tables';
 
 export const MARKDOWN: MarkdownOptions = {
   anchor: { slugify: (heading) => slug(heading) },
@@ -12,6 +13,7 @@ export const MARKDOWN: MarkdownOptions = {
     resolveLinks(md);
     escapeInterpolations(md);
     renderFences(md);
+    prepareTables(md);
   },
 };
 

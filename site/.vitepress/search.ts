@@ -4,7 +4,7 @@ import type { DefaultTheme } from 'vitepress';
 
 const STOP_WORDS = new Set(
   `a about after all am an and any are as at be been by can could did do does for from get had has have how i if in into
-   is it its many me much my need needed of on or our s should so some t than that the their them then there these they
+   is it its make many me much my need needed of on or our s should so some t than that the their them then there these they
    this to too us use using want was way we were what when where which who why will with would you your`.split(/\s+/),
 );
 
@@ -19,10 +19,18 @@ const SYNONYMS = [
   'configuration config',
   'volume disk',
   'delete remove',
-  'resize expand enlarge grow increase',
+  'resize expand enlarge grow increase bigger larger',
+  'upgrade update newer',
+  'restore recover undo',
+  'external outside expose',
+  'schedule cron night nightly daily',
+  'status health healthy',
+  'application app',
+  'uninstall rid',
+  'drain maintenance',
   'expire expiry expiration',
   'pool pooler',
-  'lost lose loss',
+  'lost lose loss gone',
 ].map((line) => line.split(' ').map(stemmer));
 
 const CANONICAL_STEMS = new Map(SYNONYMS.flatMap((stems) => stems.map((stem) => [stem, stems[0]])));
@@ -31,11 +39,14 @@ const CANONICAL_STEMS = new Map(SYNONYMS.flatMap((stems) => stems.map((stem) => 
 const PAGE_WEIGHTS: Readonly<Record<string, number>> = {
   '/reference/proof': 0.15,
   '/reference/api/': 0.25,
-  '/commands/what-charts-survive.': 0.3,
-  '/commands/who-does-what.': 0.5,
-  '/commands/decide-reference.': 0.5,
-  '/architecture.': 0.4,
-  '/design-decisions.': 0.4,
+  '/reference/what-charts-survive.': 0.3,
+  '/reference/who-does-what.': 0.4,
+  '/reference/changes.': 0.5,
+  '/reference/decide.': 0.5,
+  '/reference/identity.': 0.5,
+  '/reference/images.': 0.5,
+  '/reference/kafka-alerts.': 0.5,
+  '/reference/operator-fields.': 0.5,
 };
 
 /** The position before each word of an identifier but the first, as in `recoveryPoint`. */
@@ -73,11 +84,32 @@ function weighPage(address: string): number {
   return Object.entries(PAGE_WEIGHTS).find(([part]) => address.includes(part))?.[1] ?? 1;
 }
 
-/** The top of a page is the best start for its subject. The runbook of an alert and a list of limits name many subjects in passing. */
+/** The top of a page is the best start for its subject. The runbook of an alert and a list of limits or fields name many subjects in passing. */
 function weighSection({ title, titles }: Headings): number {
   if (titles.length === 0) return 1.2;
-  if (title === 'Limits' || ALERT_NAME.test(title)) return 0.8;
+  if (ALERT_NAME.test(title)) return 0.6;
+  if (title === 'Limits' || title === 'JSON output') return 0.8;
   return 1;
+}
+
+/** The sections of props are below the page, its group of types, and their type. */
+function isProp(address: string, { titles }: Headings): boolean {
+  return address.includes('/reference/api/') && titles.length === 3;
+}
+
+/**
+ * A prop is the best hit for its name, unless that is an everyday word. Then it needs the word "default". The name of a
+ * system chooses among props of the same name.
+ */
+function weighProp(term: string, { title, titles: [page] }: Headings): number {
+  const [name, ...wordsOfName] = toIndexedTerms(title);
+  if (term === name) return INNER_WORD.test(title) ? 3 : 0.5;
+  if (term === 'default') return 12;
+  return tokenize(page).flatMap(toTerms).includes(term) && !wordsOfName.includes(term) ? 0.7 : 0.2;
+}
+
+function weigh(address: string, term: string, headings: Headings): number {
+  return isProp(address, headings) ? weighProp(term, headings) : weighPage(address) * weighSection(headings);
 }
 
 export const MINI_SEARCH: NonNullable<DefaultTheme.LocalSearchOptions['miniSearch']> = {
@@ -85,7 +117,7 @@ export const MINI_SEARCH: NonNullable<DefaultTheme.LocalSearchOptions['miniSearc
   searchOptions: {
     processTerm: toTerms,
     boost: { title: 2.5, titles: 1.5, text: 1 },
-    boostDocument: (address, _term, headings) => weighPage(address) * weighSection(headings as Headings),
+    boostDocument: (address, term, headings) => weigh(address, term, headings as Headings),
     // Only the last word may be incomplete, and only a long one misspelled.
     prefix: (term, position, terms) => position === terms.length - 1 && term.length > 2,
     fuzzy: (term) => (term.length > 5 ? 1 : false),

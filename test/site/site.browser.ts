@@ -10,6 +10,11 @@ import { fragments } from '../docs/fragments';
 const DOCS = join(__dirname, '../../docs');
 const REPOSITORY = 'https://github.com/cdk8s-data/cdk8s-data';
 
+const DESKTOP = { width: 1440, height: 900 };
+const LAPTOP = { width: 1280, height: 800 };
+const PHONE = { width: 390, height: 800 };
+
+const PAGE_WITH_DIAGRAM = 'commands/status.md';
 const PAGES = readdirSync(DOCS, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.md'));
 
 const addressOf = (file: string) => file.replace(/README\.md$/, '').replace(/\.md$/, '.html');
@@ -25,12 +30,14 @@ let problems: string[] = [];
 beforeAll(async () => {
   ({ server, url: site } = await serveSite());
   browser = await startChromium();
-  page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+  page = await browser.newPage({ viewport: DESKTOP });
   page.on('pageerror', (error) => problems.push(error.message));
   page.on('console', (message) => message.type() === 'error' && problems.push(message.text()));
   page.on('request', (request) => !request.url().startsWith(site) && problems.push(request.url()));
 });
-afterEach(() => {
+afterEach(async () => {
+  await page.setViewportSize(DESKTOP);
+  await page.unrouteAll();
   const found = problems;
   problems = [];
   expect(found).toEqual([]);
@@ -58,8 +65,31 @@ function isDead(link: string): boolean {
   return !PAGES.includes(file) || (fragment !== undefined && !fragments(join(DOCS, file)).has(fragment));
 }
 
+/** Returns the header of each table that is wider than its place, or that reaches beyond the window. */
+function clippedTables(): Promise<string[]> {
+  return page.evaluate(`[...document.querySelectorAll('main table')]
+    .filter((table) => table.scrollWidth > table.clientWidth + 1 || table.getBoundingClientRect().right > innerWidth)
+    .map((table) => innerWidth + ' px: ' + table.rows[0].textContent)`);
+}
+
+/** Waits until the page has its final height, and returns the distance of an element from the top of the window. */
+async function distanceFromTop(id: string): Promise<number> {
+  await page.waitForFunction(`document.querySelector('.diagram[aria-busy=true]') === null`);
+  await page.waitForFunction(`[...document.images].every((image) => image.complete)`);
+  await page.evaluate(`document.fonts.ready`);
+  await page.evaluate(`new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)))`);
+  return (await page.locator(`#${id}`).boundingBox())!.y;
+}
+
+/** A target is in its place if it is just below the navigation bars. */
+async function expectAtTop(id: string): Promise<void> {
+  const distance = await distanceFromTop(id);
+  expect(distance).toBeGreaterThan(60);
+  expect(distance).toBeLessThan(150);
+}
+
 test.each(PAGES)(
-  '%s has the anchors that it has on GitHub, its diagrams and images, and no dead link',
+  '%s has the anchors that it has on GitHub, its diagrams and images, whole tables, and no dead link',
   async (file) => {
     await open(file);
 
@@ -74,6 +104,11 @@ test.each(PAGES)(
 
     const links = await linksIn('main');
     expect(links.filter((link) => link.startsWith(site) && isDead(link))).toEqual([]);
+
+    for (const size of [DESKTOP, LAPTOP, PHONE]) {
+      await page.setViewportSize(size);
+      expect(await clippedTables()).toEqual([]);
+    }
   },
 );
 
@@ -97,12 +132,12 @@ test('links to files and folders outside of the manual lead to the repository', 
 });
 
 test('double braces in a line of text are shown as they are written', async () => {
-  await open('design-decisions.md');
-  expect(await page.locator('main code').allTextContents()).toContain('{{');
+  await open('reference/commands.md');
+  expect(await page.locator('main code').allTextContents()).toContain('${{ github.token }}');
 });
 
 test('a diagram is drawn again for the dark theme', async () => {
-  await open('architecture.md');
+  await open(PAGE_WITH_DIAGRAM);
   const light = await page.locator('.diagram svg').first().getAttribute('id');
   await page.locator('.VPNavBarAppearance').getByRole('switch').click();
   await page.locator(`#${light}`).waitFor({ state: 'detached' });
@@ -110,12 +145,83 @@ test('a diagram is drawn again for the dark theme', async () => {
 });
 
 test('a diagram is not shrunk to the width of a phone', async () => {
-  const desktop = page.viewportSize()!;
-  await page.setViewportSize({ width: 390, height: 800 });
-  await open('commands/README.md');
-  const diagram = await page.locator('.diagram svg').boundingBox();
-  await page.setViewportSize(desktop);
-  expect(diagram!.width).toBeGreaterThan(390);
+  await page.setViewportSize(PHONE);
+  await open(PAGE_WITH_DIAGRAM);
+  expect((await page.locator('.diagram svg').boundingBox())!.width).toBeGreaterThan(PHONE.width);
+});
+
+test('a table has columns on a desktop, and on a phone each cell has the name of its column', async () => {
+  const cells = page.locator('#valkeyclusterprops-maxconnections td');
+  const tops = () => cells.evaluateAll((all) => new Set(all.map((cell) => cell.getBoundingClientRect().top)).size);
+  await open('reference/api/valkey.md');
+  expect(await tops()).toBe(1);
+
+  await page.setViewportSize(PHONE);
+  expect(await tops()).toBe(4);
+  const labels = await cells.evaluateAll((all) =>
+    all.map((cell) => cell.ownerDocument.defaultView.getComputedStyle(cell, '::before').content),
+  );
+  expect(labels).toEqual(['"Prop: "', '"Type: "', '"Default: "', '"Description: "']);
+});
+
+describe.each([
+  ['desktop', DESKTOP],
+  ['phone', PHONE],
+])('on a %s', (_, size) => {
+  beforeEach(async () => {
+    await page.goto('about:blank');
+    await page.setViewportSize(size);
+  });
+
+  /** Holds back the files of diagrams and images, and returns the function that lets them load. */
+  async function holdPictures(): Promise<() => void> {
+    let release = () => {};
+    const released = new Promise<void>((resolve) => (release = resolve));
+    await page.route(/mermaid\.tiny|\.png$/, (route) => released.then(() => route.continue()));
+    return release;
+  }
+
+  const hasScrolled = () => page.waitForFunction(`document.querySelector('#app').__vue_app__ && scrollY > 0`);
+
+  test.each([
+    ['diagram', PAGE_WITH_DIAGRAM, 'run-preflight-before-you-apply'],
+    ['picture', 'commands/survives.md', 'events-and-verdicts'],
+  ])('an address leads to its heading below a %s that appears later', async (__, file, id) => {
+    const release = await holdPictures();
+    await page.goto(`${site}${addressOf(file)}#${id}`, { waitUntil: 'domcontentloaded' });
+    await hasScrolled();
+    release();
+    await expectAtTop(id);
+  });
+
+  test('a hit of the search leads to its heading below a diagram', async () => {
+    await open('README.md');
+    await search(page, 'run preflight before you apply');
+    await page.keyboard.press('Enter');
+    await page.locator('.diagram').waitFor();
+    await expectAtTop('run-preflight-before-you-apply');
+  });
+
+  test('a reader who has scrolled on is not taken back when the diagram appears', async () => {
+    const release = await holdPictures();
+    const id = 'run-preflight-before-you-apply';
+    await page.goto(`${site}${addressOf(PAGE_WITH_DIAGRAM)}#${id}`, { waitUntil: 'domcontentloaded' });
+    await hasScrolled();
+    await page.mouse.move(size.width / 2, size.height / 2);
+    await page.mouse.wheel(0, 1200);
+    await page.waitForFunction(`document.getElementById('${id}').getBoundingClientRect().top < -1000`);
+    release();
+    expect(await distanceFromTop(id)).toBeLessThan(0);
+  });
+
+  test('the first hit for a prop shows its default', async () => {
+    await open('README.md');
+    await search(page, 'failoverAfter');
+    await page.keyboard.press('Enter');
+    const cell = page.locator('#valkeyclusterprops-failoverafter [data-column=Default]');
+    expect(await cell.textContent()).toBe('Duration.seconds(5)');
+    await expectAtTop('valkeyclusterprops-failoverafter');
+  });
 });
 
 describe('the search', () => {
@@ -125,13 +231,37 @@ describe('the search', () => {
   const firstThree = async (query: string) => (await addresses(query)).slice(0, 3);
 
   test.each([
-    ['how do I restore postgres to a point in time', /^tasks\/restore\.html#.*pitr/],
+    ['how do I restore postgres to a point in time', /pitr/],
     ['Which Kafka versions are supported?', /^reference\/versions\.html/],
     ['can I train on spot nodes', /^training\/.*spot/],
     ['argocd sync order', /^gitops\.html#sync-order/],
-    ['will I lose data if I rename or delete a construct', /^tasks\/rename\.html/],
+    ['will I lose data if I rename or delete a construct', /^tasks\/maintain\.html#rename/],
+    ['default eviction of valkey', /#valkeyclusterprops-eviction$/],
+    ['what is the default storage class', /-storageclass$/],
   ])('answers the question "%s" within three hits', async (query, answer) => {
     expect(await firstThree(query)).toContainEqual(expect.stringMatching(answer));
+  });
+
+  test.each([
+    ['make the disk bigger', 'tasks/maintain.html#resize-a-volume'],
+    ['get rid of a cluster', 'tasks/maintain.html#uninstall-a-cluster'],
+    ['undo a deleted table', 'tasks/backup.html'],
+    ['update postgres to a newer version', 'tasks/upgrade.html'],
+    ['change a password', 'tasks/credentials.html'],
+    ['is my database healthy', 'commands/status.html'],
+    ['how much does it cost', 'commands/access-cost-decide.html#estimate-the-monthly-cost'],
+    ['pod is stuck in pending', 'troubleshooting.html#a-pod-is-pending'],
+  ])('finds the page for "%s" first', async (query, answer) => {
+    const [first] = await addresses(query);
+    expect(first.slice(0, answer.length)).toBe(answer);
+  });
+
+  test.each([
+    ['maxConnections', 'reference/api/valkey.html#valkeyclusterprops-maxconnections'],
+    ['flink recoveryPoint', 'reference/api/flink.html#streamguarantees-recoverypoint'],
+    ['kafka holdRestarts', 'reference/api/kafka.html#kafkaclusterprops-holdrestarts'],
+  ])('finds the row of the prop first for "%s"', async (query, answer) => {
+    expect((await addresses(query))[0]).toBe(answer);
   });
 
   test('ignores stop words, the forms of a word, and the spelling of a name', async () => {
@@ -159,7 +289,7 @@ describe('the search', () => {
 
   test("finds an alert's runbook", async () => {
     const hits = await addresses('KafkaOfflinePartitions');
-    expect(hits[0]).toBe('kafka/operations.html#kafkaofflinepartitions');
+    expect(hits[0]).toBe('runbooks/kafka.html#kafkaofflinepartitions');
   });
 
   test.each(['kafka', 'valkey backup', 'a zone is lost', 'grant'])(
@@ -177,6 +307,6 @@ describe('the search', () => {
     await search(page, 'KafkaOfflinePartitions');
     await page.keyboard.press('Enter');
     await page.locator('h3#kafkaofflinepartitions, h2#kafkaofflinepartitions').waitFor();
-    expect(page.url()).toBe(`${site}kafka/operations.html#kafkaofflinepartitions`);
+    expect(page.url()).toBe(`${site}runbooks/kafka.html#kafkaofflinepartitions`);
   });
 });

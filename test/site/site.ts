@@ -3,12 +3,12 @@ import { once } from 'events';
 import { createReadStream, existsSync } from 'fs';
 import { createServer, Server } from 'http';
 import { AddressInfo } from 'net';
-import { extname, join } from 'path';
+import { extname, join, posix } from 'path';
 import { Page } from 'playwright-core';
 
 const DIST = join(__dirname, '../../site/dist');
-/** The path of the site on GitHub Pages. */
-const BASE = '/cdk8s-data/';
+/** The folder for which the site was built. Its workflow tests it below a folder, and .ci/run at the root. */
+const BASE = posix.join('/', process.env.SITE_BASE ?? '', '/');
 const CONTENT_TYPES: Readonly<Record<string, string>> = {
   '.css': 'text/css',
   '.html': 'text/html',

@@ -2,6 +2,7 @@
 import { inBrowser, type SiteData, type Theme } from 'vitepress';
 import DefaultTheme from 'vitepress/theme';
 import { MINI_SEARCH } from '../search';
+import { holdAnchor } from './hold-anchor';
 import { MermaidDiagram } from './mermaid-diagram';
 import './style.css';
 
@@ -18,9 +19,11 @@ function allowLongQueries({ target }: FocusEvent): void {
 
 export default {
   extends: DefaultTheme,
-  enhanceApp({ app, siteData }) {
+  enhanceApp({ app, router, siteData }) {
     app.component('MermaidDiagram', MermaidDiagram);
     siteData.value = withSearchFunctions(siteData.value);
-    if (inBrowser) document.addEventListener('focusin', allowLongQueries);
+    if (!inBrowser) return;
+    document.addEventListener('focusin', allowLongQueries);
+    holdAnchor(router);
   },
 } satisfies Theme;
