@@ -58,7 +58,7 @@ export function volumeOwnerWarnings({ site, claims = [], components }: WorkloadP
             what: `PVC ${name}`,
             problem: `volumes of the class ${storageClass} may ignore fsGroup and belong to root, so that the first write fails`,
             change:
-              'make the root of the volume writable once, as docs/kubernetes-platforms.md describes, and write checkSharedVolumes: true in the platform with the next run',
+              'make the root of the volume writable once, as docs/platforms.md#shared-volumes-that-ignore-fsgroup describes, and write checkSharedVolumes: true in the platform with the next run',
           },
         ]
       : [];
