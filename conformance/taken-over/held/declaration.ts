@@ -73,7 +73,7 @@ export const REBOOTED = ['events', 'sessions'] as const;
 export function declareRebooted(program: Program): KubeObject[] {
   return declare({ ...program, granted: INSTALLED.granted, releasedClusters: [] }).filter(
     ({ kind, metadata: { name } }) =>
-      REBOOTED.some((cluster) => name.startsWith(cluster)) &&
+      REBOOTED.some((cluster) => name.includes(cluster)) &&
       kind !== 'Deployment' &&
       !(kind === 'Job' && name.startsWith('events')),
   );
