@@ -230,7 +230,7 @@ images.addJob('exist', {
   timeoutMinutes: 20,
   steps: [...install, { run: 'npx tsx build/images/exist.ts' }],
 });
-for (const [cluster, suites] of Object.entries({ smoke: 'kafka-smoke shop-smoke', shop: 'shop' })) {
+for (const [cluster, suites] of Object.entries({ smoke: 'kafka-smoke shop-smoke images-smoke', shop: 'shop' })) {
   images.addJob(cluster, {
     ...onRunner,
     timeoutMinutes: 90,

@@ -13,6 +13,7 @@ import { GRAY_FAILURE_SUITES } from './gray-failures/suites';
 import { Suite } from './harness/suite';
 import { LOAD_SUITES } from './load/suites';
 import { READER_SUITES } from './manifests/suites';
+import { OFFICIAL_IMAGE_SUITES } from './official-images/suites';
 import { OPERATOR_SUITES } from './operators/suites';
 import { OWN_ENGINE_SUITES } from './own-engine/suites';
 import { PERFORMANCE_SUITES } from './performance/suites';
@@ -70,6 +71,7 @@ export const SUITES: readonly Suite[] = [
   ...ALERT_WAIT_SUITES,
   ...TRAINING_SUITES,
   ...SHOP_SUITES,
+  ...OFFICIAL_IMAGE_SUITES,
   ...EXISTING_SUITES,
   OBSTACLES_SUITE,
   FOREIGN_TOPICS_SUITE,

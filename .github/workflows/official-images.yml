@@ -43,8 +43,8 @@ jobs:
         run: sudo sysctl fs.inotify.max_user_watches=524288 fs.inotify.max_user_instances=512
       - id: auto_64e7a20c
         run: conformance/kind/prepare.sh smoke
-      - id: auto_577b008b
-        run: npm run conformance -- kafka-smoke shop-smoke --kubeconfig ~/.kube/config
+      - id: auto_c4ee11f9
+        run: npm run conformance -- kafka-smoke shop-smoke images-smoke --kubeconfig ~/.kube/config
       - id: auto_36ccd670
         if: failure()
         run: kubectl get events --all-namespaces --sort-by=.lastTimestamp

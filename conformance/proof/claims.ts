@@ -12,6 +12,7 @@ import { GRANT_HISTORY_CLAIMS } from '../grant-histories/claims';
 import { GRAY_FAILURE_CLAIMS } from '../gray-failures/claims';
 import { Claim } from '../harness/claim';
 import { LOAD_CLAIMS } from '../load/claims';
+import { OFFICIAL_IMAGE_CLAIMS } from '../official-images/claims';
 import { OPERATOR_CLAIMS } from '../operators/claims';
 import { OWN_ENGINE_CLAIMS } from '../own-engine/claims';
 import { PERFORMANCE_CLAIMS } from '../performance/claims';
@@ -73,6 +74,7 @@ export const CLAIMS: readonly Claim[] = [
   ...FOREIGN_TOPICS_CLAIMS,
   ...STRICT_CLAIMS,
   ...FIRST_INSTALL_CLAIMS,
+  ...OFFICIAL_IMAGE_CLAIMS,
   ...TASK_CLAIMS,
   ...STATUS_CLAIMS,
   ...TAKEN_OVER_CLAIMS,
