@@ -1,13 +1,15 @@
 /*
- * Reports crashes and kills for memory, in pods that are Ready again.
+ * Reports crashes and kills for memory, after which a container runs again.
  */
 
+import { diagnosePod } from './pods';
 import { StatusProblem } from './report';
 import { ClusterView, DAY, MINUTE } from './view';
 import { formatCount } from '../../core/guarantees/words';
 import { KubeObject, objectNameOf } from '../../core/manifests/kube-object';
 import { asMaps, at, Fields } from '../../core/manifests/value';
 import { CheckOutput, findFact, findStartTime } from '../../support/model/live';
+import { isPodReady } from '../model/read/running';
 
 /** For this time, a crash puts its system at risk. Afterwards it is a remark, so that `--wait` can end. */
 export const AT_RISK_SECONDS = 10 * MINUTE;
@@ -19,8 +21,10 @@ const MIN_SIGNAL_EXIT_CODE = 128;
 const MEMORY_STEP = 'see docs/troubleshooting.md#oomkilled-or-outofmemoryerror';
 
 function pastProblem(pod: KubeObject, text: string, time: unknown, view: ClusterView, next: string): StatusProblem {
-  const state = view.secondsSince(time) < AT_RISK_SECONDS ? 'at-risk' : 'healthy';
-  return { state, subjects: [objectNameOf(pod).name], text, next };
+  const seconds = Math.max(0, view.secondsSince(time));
+  const state = seconds < AT_RISK_SECONDS ? 'at-risk' : 'healthy';
+  const secondsAgo = isPodReady(pod, view.inventory) ? seconds : undefined;
+  return { state, subjects: [objectNameOf(pod).name], text, next, secondsAgo };
 }
 
 /** Returns the ends of the last day after which a container was restarted. The kubelet keeps only the last one. */
@@ -40,8 +44,9 @@ export function killedContainerProblems(pod: KubeObject, view: ClusterView): Sta
     });
 }
 
-/** Returns the crashes of a member's containers, apart from kills for memory and failed first starts. */
+/** Returns the crashes of a member's containers, apart from crash loops, kills for memory and failed first starts. */
 export function crashedContainerProblems(pod: KubeObject, view: ClusterView): StatusProblem[] {
+  if (!isPodReady(pod, view.inventory) && !diagnosePod(pod, view).isStarting) return [];
   const isFailedStart = ({ exitCode, finishedAt }: Fields) =>
     exitCode < MIN_SIGNAL_EXIT_CODE &&
     view.secondsSince(pod.status.startTime) - view.secondsSince(finishedAt) < FIRST_START_SECONDS;

@@ -48,20 +48,22 @@ export interface StatusProblem {
   readonly isRootCause?: boolean;
   /** Whether it only says that something waits, so that another problem may be its cause. */
   readonly isSymptom?: boolean;
+  /** Set if it is over, as a crash is when its pod is Ready again. */
+  readonly secondsAgo?: number;
   /** Whether its subject is an object that does not exist. It gets its own line, because its name is the news. */
   readonly isAbsence?: boolean;
   /** Whether a member that stops now would not start again. */
   readonly preventsRestart?: boolean;
 }
 
-/** Returns the problems in the order for a reader: root causes, other causes, symptoms, remarks. */
+/** Returns the problems in the order for a reader: root causes, other causes, the latest past ones, symptoms, remarks. */
 export function withCausesFirst(problems: readonly StatusProblem[]): StatusProblem[] {
   const rank = ({ state, isRootCause, isSymptom }: StatusProblem) => {
     if (isPassingState(state)) return 3;
     if (isRootCause) return 0;
     return isSymptom ? 2 : 1;
   };
-  return [...problems].sort((a, b) => rank(a) - rank(b));
+  return [...problems].sort((a, b) => rank(a) - rank(b) || (a.secondsAgo ?? -1) - (b.secondsAgo ?? -1));
 }
 
 /** The problems of one aspect of a system, and its part of the summary. */

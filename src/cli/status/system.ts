@@ -143,7 +143,7 @@ function judgeAvailability(
     ...memberProblems(group, members, view),
     ...deletedClaimProblems(members, view),
     ...members.flatMap(({ object }) => (object ? killedContainerProblems(object, view) : [])),
-    ...members.flatMap(({ object, isReady }) => (object && isReady ? crashedContainerProblems(object, view) : [])),
+    ...members.flatMap(({ object }) => (object ? crashedContainerProblems(object, view) : [])),
   ];
   const isBlocked = causes.some(({ state }) => state === 'down');
   const survives = isBlocked ? undefined : { node: forecast.afterLoss('node'), zone: forecast.afterLoss('zone') };

@@ -1,4 +1,15 @@
-import { CASSANDRA, CLOUDNATIVE_PG, clusterWith, crash, entryOf, KAFKA, POSTGRES, statusOf, VALKEY } from './programs';
+import {
+  CASSANDRA,
+  CLOUDNATIVE_PG,
+  clusterWith,
+  crash,
+  entryOf,
+  KAFKA,
+  POSTGRES,
+  setContainer,
+  statusOf,
+  VALKEY,
+} from './programs';
 import { KubeObject } from '../../../src/core/manifests/kube-object';
 import { Fields } from '../../../src/core/manifests/value';
 import { FakeCluster, hoursAgo } from '../cluster/fake-cluster';
@@ -75,6 +86,31 @@ describe('a crash', () => {
     status.startTime = minutesAgo(podMinutes);
     status.containerStatuses[0].lastState = { terminated: { exitCode, finishedAt: minutesAgo(minutes) } };
     expect(await firstLines(cluster, 'events')).toMatch(expected);
+  });
+
+  function crashedMinutesAgo(cluster: FakeCluster, pod: string, minutes: number): void {
+    const terminated = { exitCode: 137, finishedAt: minutesAgo(minutes) };
+    cluster.find('Pod', pod).status.containerStatuses[0].lastState = { terminated };
+  }
+
+  test('is the cause while its server starts again', async () => {
+    const cluster = clusterWith(KAFKA);
+    setContainer(cluster.find('Pod', 'events-broker-1'), { running: {} }, { restartCount: 1 });
+    crashedMinutesAgo(cluster, 'events-broker-1', 0.5);
+    expect(await firstLines(cluster, 'events')).toMatch(/^at risk: events-broker-1 has crashed 30 s ago/);
+  });
+
+  test('comes before an earlier one', async () => {
+    const cluster = clusterWith(KAFKA);
+    crashedMinutesAgo(cluster, 'events-broker-0', 8);
+    crashedMinutesAgo(cluster, 'events-broker-2', 1);
+    expect(await firstLines(cluster, 'events')).toMatch(/^at risk: events-broker-2 has crashed 60 s ago/);
+  });
+
+  test('that is over comes after a fault that lasts', async () => {
+    const cluster = answering(CLOUDNATIVE_PG, 'db-1', `recovered-at ${minutesAgo(5)}\n`);
+    crash(cluster.find('Pod', 'db-3'));
+    expect(await firstLines(cluster, 'db')).toMatch(/^at risk: db-3 is crash-looping/);
   });
 
   test.each([
