@@ -109,7 +109,7 @@ export class ValkeyWorld {
     const place = at
       ? { address: at.pod.status.podIP, port: at.port, host: `${at.pod.metadata.name}.${SERVERS}.${namespace}.svc` }
       : {
-          address: (await api.get('v1', 'Service', CLUSTER, namespace))!.spec.clusterIP,
+          address: await this.serviceAddress(),
           port: SERVER_PORT,
           host: `${CLUSTER}.${namespace}.svc`,
         };
@@ -138,7 +138,8 @@ export class ValkeyWorld {
 
   /** Starts a writer with the user of the grant, and waits for its first writes. */
   public async writer(at?: { pod: KubeObject; port: number }): Promise<Writer> {
-    const writer = new Writer(await this.login(CLIENT, at), `session:written-${randomUUID()}`);
+    const resolve = at ? undefined : () => this.serviceAddress();
+    const writer = new Writer(await this.login(CLIENT, at), `session:written-${randomUUID()}`, resolve);
     this.writers.push(writer);
     await writer.goesOn(PATIENCE_SECONDS);
     return writer;
@@ -171,5 +172,9 @@ export class ValkeyWorld {
     const tail = async ([pod, name]: string[]) =>
       `${pod} ${name}:\n${(await this.api.logs(this.namespace, pod, name).catch(String)).split('\n').slice(-15).join('\n')}`;
     return (await Promise.all(containers.map(tail))).join('\n');
+  }
+
+  private async serviceAddress(): Promise<string> {
+    return (await this.api.get('v1', 'Service', CLUSTER, this.namespace))!.spec.clusterIP;
   }
 }

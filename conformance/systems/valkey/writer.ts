@@ -17,9 +17,11 @@ export class Writer {
   private lastError = 'none';
   private stopped = false;
 
+  /** `resolve` stands for DNS: after an error, it returns the present address. */
   public constructor(
-    private readonly login: Login,
+    private login: Login,
     public readonly key: string,
+    private readonly resolve = async () => login.address,
   ) {
     this.ended = this.write();
   }
@@ -63,6 +65,7 @@ export class Writer {
         connection?.close();
         connection = undefined;
         await sleep(100);
+        this.login = { ...this.login, address: await this.resolve().catch(() => this.login.address) };
       }
     }
     connection?.close();
