@@ -1,8 +1,8 @@
 // Compares `cdk8s-data status` with the writes of a client.
 import { setTimeout as sleep } from 'timers/promises';
 import { Writes } from './target';
-import { run } from '../../src/cli/status/cli';
-import { Access, hostOf } from '../harness/commands';
+import { State, worstState } from '../../src/cli/status/report';
+import { Access, status } from '../harness/commands';
 import { Broken } from '../harness/guarantees/broken';
 import { poll } from '../harness/poll';
 
@@ -11,30 +11,42 @@ const BLOCKED_SECONDS = 50;
 /** Writes that continue within this time after the answer may have been possible during it. */
 const RESUMED_SECONDS = 5;
 
-/** Longer than a crash puts a system at risk. */
-const AFTER_CRASHES_MILLISECONDS = 11 * 60_000;
+/** The record of a crash, which puts a system at risk for ten minutes. */
+const PAST_CRASH = /^has (crashed|recovered from a crash) /;
 
-/** The state of the only data system in a namespace, or `leftovers`. */
+/** The answer for the only data system in a namespace. */
 export interface Reported {
+  /** `leftovers`, or the state without past crashes, which would hide a wrong `healthy`. */
   readonly state: string;
   readonly problems: string;
-  /** With its next step after `->`. */
+  /** With its next step after `->`. It is empty if the command says healthy. */
   readonly firstProblem: string;
 }
 
-/** Unless it `seesCrashes`, the command's clock is ahead, so that an earlier crash hides no wrong `healthy`. */
-export async function askStatus(access: Access, namespace: string, seesCrashes = false): Promise<Reported> {
-  const host = { ...hostOf(access), now: () => Date.now() + (seesCrashes ? 0 : AFTER_CRASHES_MILLISECONDS) };
-  const { entries, leftovers } = JSON.parse((await run(['--namespace', namespace, '--json'], host)).out);
+interface Problem {
+  readonly state: State;
+  readonly subjects: readonly string[];
+  readonly text: string;
+}
+
+export async function askStatus(access: Access, namespace: string): Promise<Reported> {
+  return readAnswer((await status(access, '--namespace', namespace, '--json')).out);
+}
+
+export function readAnswer(json: string): Reported {
+  const { entries, leftovers } = JSON.parse(json);
   const system = entries.find(({ type }: { type: string }) => type === 'system');
   if (!system) {
     return { state: 'leftovers', problems: 'leftovers', firstProblem: `leftovers -> run ${leftovers[0]?.cleanUp}` };
   }
-  const { state, wasAsked, problems, cause } = system;
+  const { wasAsked, cause } = system;
+  const problems: Problem[] = system.problems;
+  const present = problems.filter(({ text }) => !PAST_CRASH.test(text));
+  const state = system.state === 'at-risk' ? worstState(present.map((problem) => problem.state)) : system.state;
   if (state === 'healthy' && !wasAsked) {
     throw new Error('status did not ask the servers');
   }
-  const sentence = ({ subjects, text }: { subjects: string[]; text: string }) => [...subjects, text].join(' ');
+  const sentence = ({ subjects, text }: Problem) => [...subjects, text].join(' ');
   const firstProblem = cause ? `${sentence(cause)} -> ${cause.next}` : '';
   return { state, problems: problems.map(sentence).join('; '), firstProblem };
 }

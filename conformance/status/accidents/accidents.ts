@@ -26,8 +26,10 @@ export interface Accident {
   readonly cause: RegExp;
   /** A problem that is reported to a user who may not run `kubectl exec`, if the servers log the cause. */
   readonly logged?: RegExp;
-  /** Whether it ends at once, so that only the record of a recent crash shows it. */
+  /** Whether it ends at once. Its cause must then still be the first line when the system has recovered. */
   readonly isPast?: boolean;
+  /** Whether the servers no longer react to it when its cause is named, so that later answers would be the same. */
+  readonly isSettled?: boolean;
   begin(scene: Scene): Promise<Repair>;
 }
 
@@ -43,7 +45,7 @@ export function faultAccident(fault: FaultName, event: string, cause: RegExp): A
 }
 
 export const CRASH: Accident = {
-  ...faultAccident('crash', 'a server is killed', /has crashed \d+ s ago \(.*137\) -> read its log: kubectl logs/),
+  ...faultAccident('crash', 'a server is killed', /has crashed \d+ \w+ ago \(.*137\) -> read its log: kubectl logs/),
   isPast: true,
 };
 
@@ -58,6 +60,7 @@ export function volumeAccidents(runbook: string): Record<'filling-volume' | 'ful
         return () => disk.free();
       },
       cause: new RegExp(`has only \\d+ % of its volume free.* -> see ${runbook}$`),
+      isSettled: true,
     },
     'full-volume': faultAccident(
       'full-disk',
@@ -67,13 +70,16 @@ export function volumeAccidents(runbook: string): Record<'filling-volume' | 'ful
   };
 }
 
-/** Only for a system with replicas, from which the member is filled again. */
+/** Only for a system with replicas, from which the member fills a new disk. */
 export const DELETED_FILES: Accident = {
   event: 'the files of a running primary are deleted',
   async begin(scene) {
     const { folder } = await findDisk(scene);
     for (const name of readdirSync(folder)) rmSync(join(folder, name), { recursive: true, force: true });
-    return () => deletePod(scene);
+    return async () => {
+      await runCommands(scene.cluster, `kubectl delete pvc -n ${scene.namespace} ${scene.member.claim} --wait=false`);
+      await deletePod(scene);
+    };
   },
   cause: /has lost the files on its volume/,
 };
@@ -142,6 +148,7 @@ export function pruned(clusterName: string): Accident {
       };
     },
     cause: /^leftovers -> run kubectl delete .*networkpolicy\//,
+    isSettled: true,
   };
 }
 

@@ -16,6 +16,14 @@ export interface Answer extends Span {
 
 const STATES_WITHOUT_SERVICE = ['down', 'leftovers'];
 
+function hasAlways(client: readonly ClientSpan[], hasWritten: boolean, from: number, to: number): boolean {
+  return (
+    client.some((span) => span.from <= from) &&
+    client.some((span) => span.to >= to) &&
+    client.every((span) => span.to <= from || span.from >= to || span.hasWritten === hasWritten)
+  );
+}
+
 /**
  * Returns the answers that say healthy although the client has failed since `noticeSeconds` before, and those that say
  * down although it has written for that long before and after. `client` has no gaps.
@@ -26,13 +34,24 @@ export function findContradictions<T extends Answer>(
   noticeSeconds: number,
 ): T[] {
   const margin = noticeSeconds * 1000;
-  const always = (hasWritten: boolean, from: number, to: number) =>
-    client.some((span) => span.from <= from) &&
-    client.some((span) => span.to >= to) &&
-    client.every((span) => span.to <= from || span.from >= to || span.hasWritten === hasWritten);
   return answers.filter(({ state, from, to }) =>
     state === 'healthy'
-      ? always(false, from - margin, to)
-      : STATES_WITHOUT_SERVICE.includes(state) && always(true, from - margin, to + margin),
+      ? hasAlways(client, false, from - margin, to)
+      : STATES_WITHOUT_SERVICE.includes(state) && hasAlways(client, true, from - margin, to + margin),
   );
+}
+
+/** Whether an answer that says down becomes a contradiction if the client goes on writing. */
+export function isUndecided(
+  { state, from, to }: Answer,
+  client: readonly ClientSpan[],
+  noticeSeconds: number,
+): boolean {
+  const [margin, end] = [noticeSeconds * 1000, client.at(-1)?.to ?? 0];
+  return STATES_WITHOUT_SERVICE.includes(state) && end < to + margin && hasAlways(client, true, from - margin, end);
+}
+
+/** Returns the time since which the client has only written, or only failed. */
+export function steadySince(client: readonly ClientSpan[]): number {
+  return client.filter(({ hasWritten }) => hasWritten !== client.at(-1)!.hasWritten).at(-1)?.to ?? 0;
 }

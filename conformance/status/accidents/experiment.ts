@@ -1,70 +1,27 @@
 // Causes an accident while a client writes, and asks `status` from its beginning until the system is healthy again.
 import { hash } from 'crypto';
-import { setTimeout as sleep } from 'timers/promises';
 import { Accident, AccidentTarget } from './accidents';
-import { Answer, ClientSpan, findContradictions } from './comparison';
+import { Observer, PAUSE_SECONDS } from './observer';
 import { Stage } from '../../gray-failures/experiment';
-import { askStatus, Reported, reportedHealthy } from '../../gray-failures/status';
-import { Writes } from '../../gray-failures/target';
+import { askStatus, reportedHealthy } from '../../gray-failures/status';
+import { Member, Writes } from '../../gray-failures/target';
 import { LocalCluster } from '../../harness/cluster/cluster';
 import { Access } from '../../harness/commands';
 import { clusterOfThisRun } from '../../harness/ground';
-import { Broken, expected } from '../../harness/guarantees/broken';
+import { expected } from '../../harness/guarantees/broken';
 import { poll } from '../../harness/poll';
-import { Figures, recorder, seconds, secondsSince } from '../../harness/record';
+import { Figures, recorder, secondsSince } from '../../harness/record';
 import { addReader } from '../world';
 
-const CLIENT_SPAN_SECONDS = 5;
-const PAUSE_SECONDS = 4;
-const NAMING_SECONDS = 150;
-
-/** Records the answers of `status` and the writes of a client. */
-class Observer {
-  public readonly answers: (Answer & Reported)[] = [];
-  public readonly client: ClientSpan[] = [];
-  private isStopped = false;
-  private readonly running: Promise<unknown>;
-
-  public constructor(writes: Writes, ask: () => Promise<Reported>) {
-    this.running = Promise.all([this.watchClient(writes), this.keepAsking(ask)]);
-    this.running.catch(() => {}); // stop() reports it
-  }
-
-  /** Waits for an answer that is asked for from now on. */
-  public until(what: string, holds: (answer: Reported) => boolean, limit = NAMING_SECONDS): Promise<Reported> {
-    const began = Date.now();
-    return poll(what, async () => this.answers.find((answer) => answer.from >= began && holds(answer)) ?? false, {
-      seconds: limit,
-      explain: async (message) => new Broken(`${message}; the last answer: ${this.answers.at(-1)?.problems}`),
-    });
-  }
-
-  public stop(): Promise<unknown> {
-    this.isStopped = true;
-    return this.running;
-  }
-
-  private async watchClient(writes: Writes): Promise<void> {
-    while (!this.isStopped) {
-      const from = this.client.at(-1)?.to ?? Date.now();
-      const hasWritten = await writes.goesOn(CLIENT_SPAN_SECONDS).then(
-        () => true,
-        () => false,
-      );
-      this.client.push({ from, to: Date.now(), hasWritten });
-    }
-  }
-
-  private async keepAsking(ask: () => Promise<Reported>): Promise<void> {
-    for (; !this.isStopped; await sleep(PAUSE_SECONDS * 1000)) {
-      const from = Date.now();
-      this.answers.push({ ...(await ask()), from, to: Date.now() });
-    }
-  }
+function valueOf<T>(result: PromiseSettledResult<T>): T {
+  if (result.status === 'rejected') throw result.reason;
+  return result.value;
 }
 
 export class AccidentStage extends Stage {
   private reader!: Access;
+  /** False during an accident, and after a failed repair. */
+  private isIntact = false;
 
   public constructor(
     cluster: LocalCluster,
@@ -78,26 +35,40 @@ export class AccidentStage extends Stage {
     const { namespace, recoverySeconds } = this.target;
     this.reader = await addReader(this.cluster, namespace);
     await reportedHealthy(() => askStatus(this.cluster, namespace), 'after the install', recoverySeconds);
+    this.isIntact = true;
   }
 
+  /** A wrong answer does not keep it from repairing the system, so that the other accidents can follow. */
   public async suffer(accident: Accident): Promise<Figures> {
     const { cluster, installation, target } = this;
+    if (!this.isIntact) {
+      await this.remove();
+      await this.install();
+    }
+    const members = await installation.members();
     const writes = await installation.write();
-    const observer = new Observer(writes, () => askStatus(cluster, target.namespace, accident.isPast));
-    const figures = await this.causeAndRepair(accident, observer, writes).finally(() => observer.stop());
-    const [wrong] = findContradictions(observer.answers, observer.client, target.noticeSeconds);
-    expected(!wrong, `status said ${wrong?.state}, and the client saw the opposite: ${wrong?.problems}`);
+    const observer = new Observer(writes, () => askStatus(cluster, target.namespace), target.noticeSeconds);
+    const [course] = await Promise.allSettled([
+      this.causeAndRepair(accident, members, observer, writes).finally(() => observer.stop()),
+    ]);
+    const [judged] = await Promise.allSettled([writes.judge()]);
     const counts = {
       statusAnswers: observer.answers.length,
       statusDown: observer.answers.filter(({ state }) => state === 'down').length,
     };
-    return { ...(await writes.judge()), ...figures, ...counts };
+    return { ...valueOf(course), ...valueOf(judged), ...counts };
   }
 
-  private async causeAndRepair(accident: Accident, observer: Observer, writes: Writes): Promise<Figures> {
+  private async causeAndRepair(
+    accident: Accident,
+    members: readonly Member[],
+    observer: Observer,
+    writes: Writes,
+  ): Promise<Figures> {
     const { cluster, installation, target } = this;
-    const { namespace, roles, noticeSeconds, recoverySeconds } = target;
-    const members = await installation.members();
+    const { namespace, roles, recoverySeconds } = target;
+    this.isIntact = false;
+    const began = Date.now();
     const repair = await accident.begin({
       cluster,
       namespace,
@@ -107,34 +78,39 @@ export class AccidentStage extends Stage {
       objects: target.declared(),
       reports: (problem) => observer.until(`status reports ${problem}`, ({ problems }) => problem.test(problems)),
     });
-    const began = Date.now();
-    const answer = await observer.until(`the first line matches ${accident.cause}`, ({ firstProblem }) =>
-      accident.cause.test(firstProblem),
-    );
-    const named = secondsSince(began);
-    process.stdout.write(`  ${answer.state}: ${answer.firstProblem}\n`);
-    if (accident.logged) await this.readerFinds(accident.logged);
-    // an answer can contradict the client only after the servers have had time to notice
-    await sleep(Math.max(0, 2 * noticeSeconds - secondsSince(began)) * 1000);
-    await observer.until('status answers', () => true);
-    const mended = await seconds(async () => {
-      await repair(answer);
+    const [naming] = await Promise.allSettled([this.watchAccident(accident, observer, began)]);
+    const repairBegan = Date.now();
+    const recover = async () => {
+      await repair(naming.status === 'fulfilled' ? naming.value.answer : observer.answers.at(-1)!);
       await writes.goesOn(recoverySeconds);
       await installation.settled(recoverySeconds);
-      await reportedHealthy(() => askStatus(cluster, namespace), 'after the repair', recoverySeconds);
-    });
+      const answer = await observer.until('status says healthy', ({ state }) => state === 'healthy', recoverySeconds);
+      this.isIntact = true;
+      return answer;
+    };
+    const [recovery] = await Promise.allSettled([recover()]);
+    const [{ named }, { firstProblem }] = [valueOf(naming), valueOf(recovery)];
+    const mended = secondsSince(repairBegan);
+    expected(!accident.isPast || accident.cause.test(firstProblem), `the first line is now: ${firstProblem}`);
+    await observer.expectNoContradiction();
     return { named, mended };
   }
 
-  private async readerFinds(cause: RegExp): Promise<void> {
+  /** Returns the first answer that names the cause, and the seconds until then. */
+  private async watchAccident({ cause, logged, isPast, isSettled }: Accident, observer: Observer, began: number) {
+    const answer = await observer.until(`the first line matches ${cause}`, (one) => cause.test(one.firstProblem));
+    const named = secondsSince(began);
+    if (logged) await this.readerFinds(logged, observer.namingSeconds);
+    if (!isPast && !isSettled) await observer.untilComparable(began);
+    return { answer, named };
+  }
+
+  private async readerFinds(cause: RegExp, seconds: number): Promise<void> {
     const attempt = async () => {
-      const { state, problems } = await askStatus(this.reader, this.target.namespace, true);
+      const { state, problems } = await askStatus(this.reader, this.target.namespace);
       expected(state !== 'healthy' && cause.test(problems), `${state}: ${problems}`);
     };
-    await poll(`status finds ${cause} in the logs`, attempt, {
-      seconds: NAMING_SECONDS,
-      pauseMs: PAUSE_SECONDS * 1000,
-    });
+    await poll(`status finds ${cause} in the logs`, attempt, { seconds, pauseMs: PAUSE_SECONDS * 1000 });
   }
 }
 
@@ -143,7 +119,7 @@ export function testAccidents(target: AccidentTarget): void {
   const seed = process.env.SEED ?? '1';
   const position = (name: string) => hash('sha256', `${seed} ${name}`, 'buffer').readUInt32BE();
   describe(`${target.name}, with the seed ${seed}:`, () => {
-    const record = recorder(`status-accidents-${target.name}`, true);
+    const record = recorder(`status-accidents-${target.name}`, false);
     let cluster: LocalCluster;
     let stage: AccidentStage;
 
@@ -157,8 +133,13 @@ export function testAccidents(target: AccidentTarget): void {
       cluster?.api.close();
     });
 
-    test.each(Object.keys(target.accidents).sort((a, b) => position(a) - position(b)))('%s', (name) =>
-      record(name, () => stage.suffer(target.accidents[name])),
-    );
+    test.each(Object.keys(target.accidents).sort((a, b) => position(a) - position(b)))('%s', async (name) => {
+      process.stdout.write(`  ${name}:\n`);
+      // a run that is interrupted prints no summary
+      await record(name, () => stage.suffer(target.accidents[name])).catch((error: Error) => {
+        process.stdout.write(`  ${name} has failed: ${error.message}\n`);
+        throw error;
+      });
+    });
   });
 }

@@ -43,7 +43,9 @@ export const VALKEY_ACCIDENTS: AccidentTarget = {
     'connections': ALL_CONNECTIONS_USED,
     'cut-off': faultAccident('partition-from-peers', 'the primary is cut off from its peers', /former primary/),
     'deleted-files': DELETED_FILES,
-    'held-setting': heldSetting((container) => (container.image += '-missing')),
+    'held-setting': heldSetting((container) =>
+      Object.assign(container, { command: ['valkey-server'], args: ['--maxmemory-policy', 'none'] }),
+    ),
     'pruned': pruned(CLUSTER),
   },
 };
