@@ -17,6 +17,8 @@ export const AT_RISK_SECONDS = 10 * MINUTE;
 const FIRST_START_SECONDS = 5 * MINUTE;
 /** The exit codes of a stop on request, as for a renewed certificate: success, SIGINT and SIGTERM. */
 const ORDERLY_EXIT_CODES = [0, 130, 143];
+/** A server that has crashed may stop again within this time, as a former primary does to follow its successor. */
+const SHORT_RUN_SECONDS = MINUTE;
 const MIN_SIGNAL_EXIT_CODE = 128;
 const MEMORY_STEP = 'see docs/troubleshooting.md#oomkilled-or-outofmemoryerror';
 
@@ -31,7 +33,7 @@ function pastProblem(pod: KubeObject, text: string, time: unknown, view: Cluster
 function recentTerminations(pod: KubeObject, view: ClusterView): Fields[] {
   return [...asMaps(pod.status?.initContainerStatuses), ...asMaps(pod.status?.containerStatuses)]
     .filter(({ state }) => state?.running)
-    .map(({ name, lastState }): Fields => ({ ...at(lastState, 'terminated'), name }))
+    .map(({ name, lastState, restartCount }): Fields => ({ ...at(lastState, 'terminated'), name, restartCount }))
     .filter(({ finishedAt }) => view.secondsSince(finishedAt) < DAY);
 }
 
@@ -50,13 +52,22 @@ export function crashedContainerProblems(pod: KubeObject, view: ClusterView): St
   const isFailedStart = ({ exitCode, finishedAt }: Fields) =>
     exitCode < MIN_SIGNAL_EXIT_CODE &&
     view.secondsSince(pod.status.startTime) - view.secondsSince(finishedAt) < FIRST_START_SECONDS;
-  return recentTerminations(pod, view)
-    .filter((end) => end.reason !== 'OOMKilled' && !ORDERLY_EXIT_CODES.includes(end.exitCode) && !isFailedStart(end))
-    .map(({ name, exitCode, finishedAt }) => {
-      const text = `has crashed ${view.formatAgo(finishedAt)} (container ${name}, exit code ${exitCode})`;
-      const logs = view.formatKubectl('logs', pod, objectNameOf(pod).name, '-c', name, '--previous');
-      return pastProblem(pod, text, finishedAt, view, `read its log: ${logs}`);
-    });
+  return recentTerminations(pod, view).flatMap((end) => {
+    if (ORDERLY_EXIT_CODES.includes(end.exitCode)) return hiddenCrashProblems(pod, end, view);
+    if (end.reason === 'OOMKilled' || isFailedStart(end)) return [];
+    const text = `has crashed ${view.formatAgo(end.finishedAt)} (container ${end.name}, exit code ${end.exitCode})`;
+    const logs = view.formatKubectl('logs', pod, objectNameOf(pod).name, '-c', end.name, '--previous');
+    return [pastProblem(pod, text, end.finishedAt, view, `read its log: ${logs}`)];
+  });
+}
+
+/** An orderly stop just after a restart has replaced the kubelet's record of the cause of that restart. */
+function hiddenCrashProblems(pod: KubeObject, end: Fields, view: ClusterView): StatusProblem[] {
+  const { name, restartCount, startedAt, finishedAt } = end;
+  const isShort = view.secondsSince(startedAt) - view.secondsSince(finishedAt) < SHORT_RUN_SECONDS;
+  if (!(restartCount > 1 && isShort)) return [];
+  const text = `has restarted twice ${view.formatAgo(startedAt)}, probably after a crash (container ${name})`;
+  return [pastProblem(pod, text, startedAt, view, 'see docs/troubleshooting.md#a-server-has-crashed')];
 }
 
 /**
