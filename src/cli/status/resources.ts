@@ -118,8 +118,9 @@ function healthProblems(resource: KubeObject, view: ClusterView): StatusProblem[
   if (health === 'pending' && runsToCompletion(resource)) return [];
   const reason = findFailureReason(resource);
   const text = `${health === 'failed' ? 'has failed' : 'is not ready'}${reason ? `: ${reason}` : ''}`;
-  const { nextStep: next, isRootCause } = SYSTEM_ERRORS.find(({ pattern }) => pattern.test(reason ?? '')) ?? {};
-  return [{ ...baseProblem, text, next, isRootCause, isFinal: health === 'failed' && runsToCompletion(resource) }];
+  const { nextStep: next, isRootCause, isWait } = SYSTEM_ERRORS.find(({ pattern }) => pattern.test(reason ?? '')) ?? {};
+  const isFinal = health === 'failed' && runsToCompletion(resource);
+  return [{ ...baseProblem, text, next, isRootCause, isSymptom: isWait, isFinal }];
 }
 
 function findFailureReason({ status }: KubeObject): string | undefined {

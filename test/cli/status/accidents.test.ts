@@ -100,6 +100,18 @@ describe('a crash', () => {
     expect(await firstLines(cluster, 'events')).toMatch(/^at risk: events-broker-1 has crashed 30 s ago/);
   });
 
+  test.each([
+    ['7 s after a restart', 2, 7, /^at risk: db-1 has restarted twice 67 s ago, .*#a-server-has-crashed$/],
+    ['long after a restart', 2, 3600, /^healthy:$/],
+    ['7 s after the first start', 1, 7, /^healthy:$/],
+  ])('may be hidden by an orderly stop %s', async (_, restartCount, runSeconds, expected) => {
+    const cluster = clusterWith(CLOUDNATIVE_PG);
+    cluster.exec = (pod) => ({ value: pod === 'db-1' ? POSTGRES_FACTS : 'role standby' });
+    const terminated = { exitCode: 0, startedAt: minutesAgo(1 + runSeconds / 60), finishedAt: minutesAgo(1) };
+    Object.assign(cluster.find('Pod', 'db-1').status.containerStatuses[0], { restartCount, lastState: { terminated } });
+    expect(await firstLines(cluster, 'db')).toMatch(expected);
+  });
+
   test('comes before an earlier one', async () => {
     const cluster = clusterWith(KAFKA);
     crashedMinutesAgo(cluster, 'events-broker-0', 8);
@@ -171,6 +183,16 @@ describe('on CloudNativePG', () => {
     for (const pod of ['db-1', 'db-2', 'db-3']) crash(cluster.find('Pod', pod));
     cluster.logs['db-'] = '{"level":"info","msg":"Detected low-disk space condition"}';
     expect(await firstLines(cluster, 'db')).toMatch(`its volume is full ${step('postgresvolumefilling')}`);
+  });
+
+  test("a Database's message about a former Cluster is no cause", async () => {
+    const cluster = inPhase('Waiting for the instances to become active');
+    const { labels } = cluster.find('Cluster', 'db').metadata;
+    const status = { applied: false, message: 'cluster resource has been deleted, skipping reconciliation' };
+    cluster.objects.unshift(stored('postgresql.cnpg.io/v1/Database', 'db-orders', { metadata: { labels }, status }));
+    const { cause, problems } = await entryOf(cluster, 'db');
+    expect(problems).toContainEqual(expect.objectContaining({ subjects: ['the Database db-orders'] }));
+    expect(cause.subjects).toEqual(['the Cluster db']);
   });
 
   describe('an operator in another namespace', () => {

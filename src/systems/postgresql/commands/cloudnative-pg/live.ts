@@ -42,6 +42,13 @@ export const CLOUDNATIVE_PG_ERRORS: readonly LogError[] = [
     nextStep: "check that namespaceName of CloudNativePg.existing() is the operator's namespace, and then the network",
     isRootCause: true,
   },
+  {
+    // a Database keeps this message until the primary of a new Cluster has seen it
+    pattern: /cluster resource has been deleted/,
+    isWait: true,
+    text: 'its Cluster was deleted',
+    nextStep: 'wait until the Cluster exists and has a primary',
+  },
 ];
 
 export const CLOUDNATIVE_PG_LIVE: LiveDefinition = {
