@@ -9,6 +9,7 @@ import { askStatus, BlockedWritesWatch, reportedHealthy } from './status';
 import { Installation, Member, Target, Writes } from './target';
 import { LocalCluster } from '../harness/cluster/cluster';
 import { removeDisks, useDisks } from '../harness/cluster/disks';
+import { hostOf } from '../harness/commands';
 import { Broken, expected } from '../harness/guarantees/broken';
 import { Figures, secondsSince } from '../harness/record';
 
@@ -61,7 +62,7 @@ export class Stage {
 
   private async measure(schedule: Schedule): Promise<Figures> {
     const { namespace, recoverySeconds, unseenByStatus = [] } = this.target;
-    const ask = () => askStatus(this.cluster, namespace);
+    const ask = () => askStatus(hostOf(this.cluster), namespace);
     await reportedHealthy(ask, 'before the faults', recoverySeconds);
     const writes = await this.installation.write();
     const members = await this.installation.members();

@@ -1,8 +1,9 @@
 // Compares `cdk8s-data status` with the writes of a client.
 import { setTimeout as sleep } from 'timers/promises';
 import { Writes } from './target';
+import { Host } from '../../src/cli/cluster/host';
+import { run } from '../../src/cli/status/cli';
 import { State, worstState } from '../../src/cli/status/report';
-import { Access, status } from '../harness/commands';
 import { Broken } from '../harness/guarantees/broken';
 import { poll } from '../harness/poll';
 
@@ -12,7 +13,7 @@ const BLOCKED_SECONDS = 50;
 const RESUMED_SECONDS = 5;
 
 /** The record of a crash, which puts a system at risk for ten minutes. */
-const PAST_CRASH = /^has (crashed|recovered from a crash) /;
+const PAST_CRASH = /^has (crashed|recovered from a crash|restarted twice) /;
 
 /** The answer for the only data system in a namespace. */
 export interface Reported {
@@ -29,12 +30,8 @@ interface Problem {
   readonly text: string;
 }
 
-export async function askStatus(access: Access, namespace: string): Promise<Reported> {
-  return readAnswer((await status(access, '--namespace', namespace, '--json')).out);
-}
-
-export function readAnswer(json: string): Reported {
-  const { entries, leftovers } = JSON.parse(json);
+export async function askStatus(host: Host, namespace: string): Promise<Reported> {
+  const { entries, leftovers } = JSON.parse((await run(['--namespace', namespace, '--json'], host)).out);
   const system = entries.find(({ type }: { type: string }) => type === 'system');
   if (!system) {
     return { state: 'leftovers', problems: 'leftovers', firstProblem: `leftovers -> run ${leftovers[0]?.cleanUp}` };

@@ -29,8 +29,8 @@ export interface Member {
 
 /** The writes of a client during one schedule. */
 export interface Writes {
-  /** Waits for further acknowledgements. Throws if they take longer. */
-  goesOn(seconds: number): Promise<void>;
+  /** Waits for further acknowledgements, by default for as many as show a steady flow. Throws if they take longer. */
+  goesOn(seconds: number, count?: number): Promise<void>;
   /**
    * Stops writing, and throws a Broken error if more is lost than the declared guarantees permit.
    * Returns `acknowledged`, `longestGap`, and `lost` or `lostInFailure`.

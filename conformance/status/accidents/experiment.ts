@@ -1,12 +1,12 @@
 // Causes an accident while a client writes, and asks `status` from its beginning until the system is healthy again.
 import { hash } from 'crypto';
 import { Accident, AccidentTarget } from './accidents';
-import { Observer, PAUSE_SECONDS } from './observer';
+import { MIN_PAUSE_SECONDS, Observer } from './observer';
 import { Stage } from '../../gray-failures/experiment';
 import { askStatus, reportedHealthy } from '../../gray-failures/status';
 import { Member, Writes } from '../../gray-failures/target';
 import { LocalCluster } from '../../harness/cluster/cluster';
-import { Access } from '../../harness/commands';
+import { Access, frugalHostOf, hostOf } from '../../harness/commands';
 import { clusterOfThisRun } from '../../harness/ground';
 import { expected } from '../../harness/guarantees/broken';
 import { poll } from '../../harness/poll';
@@ -34,7 +34,7 @@ export class AccidentStage extends Stage {
     await super.install();
     const { namespace, recoverySeconds } = this.target;
     this.reader = await addReader(this.cluster, namespace);
-    await reportedHealthy(() => askStatus(this.cluster, namespace), 'after the install', recoverySeconds);
+    await reportedHealthy(() => askStatus(frugalHostOf(this.cluster), namespace), 'after the install', recoverySeconds);
     this.isIntact = true;
   }
 
@@ -47,11 +47,13 @@ export class AccidentStage extends Stage {
     }
     const members = await installation.members();
     const writes = await installation.write();
-    const observer = new Observer(writes, () => askStatus(cluster, target.namespace), target.noticeSeconds);
-    const [course] = await Promise.allSettled([
-      this.causeAndRepair(accident, members, observer, writes).finally(() => observer.stop()),
-    ]);
-    const [judged] = await Promise.allSettled([writes.judge()]);
+    const observer = new Observer(
+      writes,
+      () => askStatus(frugalHostOf(cluster), target.namespace),
+      target.noticeSeconds,
+    );
+    const [course] = await Promise.allSettled([this.causeAndRepair(accident, members, observer, writes)]);
+    const [judged] = await Promise.allSettled([writes.judge(), observer.stop()]);
     const counts = {
       statusAnswers: observer.answers.length,
       statusDown: observer.answers.filter(({ state }) => state === 'down').length,
@@ -83,8 +85,8 @@ export class AccidentStage extends Stage {
     const recover = async () => {
       await repair(naming.status === 'fulfilled' ? naming.value.answer : observer.answers.at(-1)!);
       await writes.goesOn(recoverySeconds);
-      await installation.settled(recoverySeconds);
       const answer = await observer.until('status says healthy', ({ state }) => state === 'healthy', recoverySeconds);
+      await installation.settled(recoverySeconds);
       this.isIntact = true;
       return answer;
     };
@@ -107,10 +109,10 @@ export class AccidentStage extends Stage {
 
   private async readerFinds(cause: RegExp, seconds: number): Promise<void> {
     const attempt = async () => {
-      const { state, problems } = await askStatus(this.reader, this.target.namespace);
+      const { state, problems } = await askStatus(hostOf(this.reader), this.target.namespace);
       expected(state !== 'healthy' && cause.test(problems), `${state}: ${problems}`);
     };
-    await poll(`status finds ${cause} in the logs`, attempt, { seconds, pauseMs: PAUSE_SECONDS * 1000 });
+    await poll(`status finds ${cause} in the logs`, attempt, { seconds, pauseMs: MIN_PAUSE_SECONDS * 1000 });
   }
 }
 

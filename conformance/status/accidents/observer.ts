@@ -6,9 +6,10 @@ import { Writes } from '../../gray-failures/target';
 import { Broken, expected } from '../../harness/guarantees/broken';
 import { poll } from '../../harness/poll';
 
+/** A client fails if it gets no acknowledgement for this time. */
 const CLIENT_SPAN_SECONDS = 5;
 /** The pause between two calls of the command. */
-export const PAUSE_SECONDS = 4;
+export const MIN_PAUSE_SECONDS = 4;
 
 export class Observer {
   public readonly answers: (Answer & Reported)[] = [];
@@ -70,7 +71,7 @@ export class Observer {
   private async watchClient(writes: Writes): Promise<void> {
     while (!this.isStopped) {
       const from = this.client.at(-1)!.to;
-      const hasWritten = await writes.goesOn(CLIENT_SPAN_SECONDS).then(
+      const hasWritten = await writes.goesOn(CLIENT_SPAN_SECONDS, 1).then(
         () => true,
         () => false,
       );
@@ -80,7 +81,8 @@ export class Observer {
 
   /** The first pause keeps the first answer from being about the time before the accident. */
   private async keepAsking(ask: () => Promise<Reported>): Promise<void> {
-    for (await sleep(PAUSE_SECONDS * 1000); !this.isStopped; await sleep(PAUSE_SECONDS * 1000)) {
+    const pauseMs = Math.max(MIN_PAUSE_SECONDS, this.noticeSeconds / 5) * 1000;
+    for (await sleep(MIN_PAUSE_SECONDS * 1000); !this.isStopped; await sleep(pauseMs)) {
       const from = Date.now();
       const answer = { ...(await ask()), from, to: Date.now() };
       this.answers.push(answer);

@@ -39,7 +39,10 @@ export function ringInstallation(world: CassandraWorld): Installation {
     async write() {
       await writesContinue(world);
       const since = Date.now();
-      return { goesOn: (seconds) => writesContinue(world, seconds), judge: () => nothingLost(world, since) };
+      return {
+        goesOn: (seconds, count) => writesContinue(world, seconds, count),
+        judge: () => nothingLost(world, since),
+      };
     },
     beginRollingRestart: () => rolloutRestart(api, namespace, MEMBERS),
     async settled(seconds) {

@@ -84,9 +84,13 @@ export async function seenAsDown(world: CassandraWorld, reporters: readonly Kube
 }
 
 /** Waits until further rows are acknowledged. */
-export async function writesContinue({ ledger }: CassandraWorld, seconds = PATIENCE_SECONDS): Promise<void> {
+export async function writesContinue(
+  { ledger }: CassandraWorld,
+  seconds = PATIENCE_SECONDS,
+  count = ROWS,
+): Promise<void> {
   const since = Date.now();
-  while (ledger.acknowledged.filter(({ at }) => at > since).length < ROWS) {
+  while (ledger.acknowledged.filter(({ at }) => at > since).length < count) {
     if (Date.now() > since + seconds * 1000) {
       throw new Broken(`writes did not continue; last error: ${ledger.errors.at(-1)?.message ?? 'none'}`);
     }

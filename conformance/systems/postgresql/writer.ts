@@ -44,7 +44,7 @@ export class Writer extends Ledger {
   public async beginPeriod(): Promise<Writes> {
     await this.goesOn();
     const since = Date.now();
-    return { goesOn: (seconds) => this.goesOn(seconds), judge: () => this.judge(since) };
+    return { goesOn: (seconds, count) => this.goesOn(seconds, count), judge: () => this.judge(since) };
   }
 
   /** Returns the rows in the database of a client, such as one of a restored cluster. */

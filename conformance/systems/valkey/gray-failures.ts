@@ -42,7 +42,7 @@ export function installation(world: ValkeyWorld): Installation {
     },
     write: async () => {
       const writer = await world.writer();
-      return { goesOn: (seconds) => writer.goesOn(seconds), judge: () => judgeFailure(world, writer) };
+      return { goesOn: (seconds, count) => writer.goesOn(seconds, count), judge: () => judgeFailure(world, writer) };
     },
     beginRollingRestart: () => rolloutRestart(world.api, world.namespace, SERVERS),
     settled: () => world.settled(),

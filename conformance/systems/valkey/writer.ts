@@ -38,8 +38,8 @@ export class Writer {
   }
 
   /** Waits for further acknowledgements. Throws a Broken error if they take longer. */
-  public async goesOn(seconds: number): Promise<void> {
-    const wanted = this.acknowledged.size + 100;
+  public async goesOn(seconds: number, count = 100): Promise<void> {
+    const wanted = this.acknowledged.size + count;
     for (const end = Date.now() + seconds * 1000; this.acknowledged.size < wanted; await sleep(100)) {
       if (Date.now() > end) {
         throw new Broken(`writes did not continue in ${seconds} s; last error: ${this.lastError}`);

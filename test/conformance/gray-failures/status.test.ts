@@ -1,6 +1,6 @@
-import { BlockedWritesWatch, readAnswer, Reported } from '../../../conformance/gray-failures/status';
+import { askStatus, BlockedWritesWatch, Reported } from '../../../conformance/gray-failures/status';
 import { hoursAgo } from '../../cli/cluster/fake-cluster';
-import { clusterWith, POSTGRES, statusOf } from '../../cli/status/programs';
+import { clusterWith, POSTGRES } from '../../cli/status/programs';
 
 /** Returns the answers that count, if the client's writes go on or not in this order. */
 async function answersFor(state: string, ...goesOn: boolean[]): Promise<Reported[]> {
@@ -38,8 +38,9 @@ test.each([
   const cluster = clusterWith(POSTGRES);
   cluster.exec = () => ({ value: facts });
   const terminated = { ...end, finishedAt: hoursAgo(0.01) };
-  cluster.find('Pod', 'db-server-0').status.containerStatuses[0].lastState = { terminated };
-  expect(readAnswer(await statusOf(cluster, '--json'))).toMatchObject({
+  const { metadata, status } = cluster.find('Pod', 'db-server-0');
+  status.containerStatuses[0].lastState = { terminated };
+  expect(await askStatus(cluster, metadata.namespace)).toMatchObject({
     state,
     firstProblem: expect.stringContaining('db-server-0'),
   });

@@ -50,7 +50,8 @@ export const CLOUDNATIVE_PG_ACCIDENTS: AccidentTarget = {
   noticeSeconds: 15,
   accidents: {
     ...volumeAccidents(`${PAGE}#postgresvolumefilling`),
-    'crash': CRASH,
+    // after a failover, the former primary restarts again
+    'crash': { ...CRASH, cause: new RegExp(`${CRASH.cause.source}|has restarted twice`) },
     'connections': allConnectionsUsed(PAGE),
     'cut-off': faultAccident(
       'partition-from-peers',
