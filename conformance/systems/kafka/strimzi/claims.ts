@@ -3,6 +3,7 @@ import { Rule } from 'cdk8s-data';
 
 const main = claim('strimzi', 'Kafka on Strimzi');
 const options = claim('strimzi-options');
+const retain = claim('strimzi-retain');
 
 export const STRIMZI_CLAIMS: readonly Claim[] = [
   main(
@@ -93,4 +94,19 @@ export const STRIMZI_CLAIMS: readonly Claim[] = [
     'the removed cluster keeps running and admits no client; after a revert a granted client reads all records',
   ),
   options('deleted-cluster', DERIVED, [], 'the commands of the manual delete the removed cluster, and leave its PVC'),
+
+  retain('install', DERIVED, [], 'a broker and a controller start, and two topics get records'),
+  retain(
+    'pruned-topic',
+    KEEPS,
+    [],
+    '`kubectl apply --prune` deletes a `KafkaTopic`, and Kafka refuses to delete its topic',
+  ),
+  retain(
+    'deleted',
+    KEEPS,
+    [Rule.STORAGE_DURABLE],
+    'after `kubectl delete -f` and an apply, the cluster has its ID, its CA and all records',
+  ),
+  retain('uninstalled', DERIVED, [], 'the commands of the manual delete the running cluster, and leave its PVCs'),
 ];

@@ -30,6 +30,8 @@ export interface StrimziDeclaration {
   /** Whether the topics `team-notes` and `team-drafts` are removed. Only the second has `RemovalPolicy.DESTROY`. */
   readonly lacksTopics?: boolean;
   readonly lacksLegacyUser?: boolean;
+  /** Whether the cluster has its default settings, which delete no topic, and a separate controller. */
+  readonly hasDefaults?: boolean;
 }
 
 const LISTENER_PROPS = {
@@ -42,7 +44,7 @@ const LISTENER_PROPS = {
   ),
 };
 
-export function declare({ hasListeners, lacksTopics, lacksLegacyUser }: StrimziDeclaration): KubeObject[] {
+export function declare({ hasListeners, lacksTopics, lacksLegacyUser, hasDefaults }: StrimziDeclaration): KubeObject[] {
   const app = new App();
   // On two cores, Java's optimizing compiler (C2) delays each start.
   const pods = { environment: { JAVA_TOOL_OPTIONS: '-XX:TieredStopAtLevel=1' } };
@@ -55,8 +57,8 @@ export function declare({ hasListeners, lacksTopics, lacksLegacyUser }: StrimziD
       namespaceName: OPERATOR_NAMESPACE,
       watches: [NAMESPACE],
     }),
-    combined: true,
-    config: { 'delete.topic.enable': 'true' },
+    combined: !hasDefaults,
+    ...(!hasDefaults && { config: { 'delete.topic.enable': 'true' } }),
     resources: { memory: { request: Size.mebibytes(768), limit: Size.gibibytes(1) } },
     pods: { nodeAffinity: [{ key: 'kubernetes.io/hostname', operator: 'In', values: [NODE] }] },
     ...(hasListeners && LISTENER_PROPS),
@@ -64,7 +66,7 @@ export function declare({ hasListeners, lacksTopics, lacksLegacyUser }: StrimziD
   events.addTopic('team-facts', { partitions: 1 });
   if (!lacksTopics) {
     events.addTopic('team-notes', { partitions: 1 });
-    events.addTopic('team-drafts', { partitions: 1, removalPolicy: RemovalPolicy.DESTROY });
+    if (!hasDefaults) events.addTopic('team-drafts', { partitions: 1, removalPolicy: RemovalPolicy.DESTROY });
   }
   const web = events.grantConnect(idleClient(chart, 'web'));
   web.allow(KafkaResource.topicPrefix('team-'), [KafkaOperation.ALL]);

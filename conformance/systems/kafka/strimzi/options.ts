@@ -22,7 +22,18 @@ async function outputOf(world: StrimziWorld, client: Client, script: string): Pr
   return out;
 }
 
-async function readAll(world: StrimziWorld, topic: string, client: Client = 'web', login = GRANTED): Promise<Figures> {
+export async function writeRecords(world: StrimziWorld): Promise<void> {
+  for (const topic of ['team-facts', 'team-notes']) {
+    await outputOf(world, 'web', `seq ${RECORDS} | kafka-console-producer.sh ${GRANTED} --topic ${topic}`);
+  }
+}
+
+export async function readAll(
+  world: StrimziWorld,
+  topic: string,
+  client: Client = 'web',
+  login = GRANTED,
+): Promise<Figures> {
   const options = `--topic ${topic} --group readers --from-beginning --max-messages ${RECORDS} --timeout-ms 30000`;
   const { out, err } = await world.run(
     client,
@@ -38,7 +49,7 @@ async function canConnect(world: StrimziWorld, client: Client, port: number): Pr
   return (await world.run(client, `timeout 3 bash -c '< /dev/tcp/${podIP}/${port}'`)).code === 0;
 }
 
-async function expectHealthy({ cluster }: StrimziWorld): Promise<void> {
+export async function expectHealthy({ cluster }: StrimziWorld): Promise<void> {
   const { exitCode, out, err } = await status(cluster, '-n', NAMESPACE);
   expected(exitCode === 0 && /events +Kafka.* healthy/.test(out), `status: ${out}${err}`);
 }
@@ -51,9 +62,7 @@ export async function install(world: StrimziWorld): Promise<Figures> {
   }
   await world.installOperator();
   const readySeconds = await seconds(() => world.sync(objects));
-  for (const topic of ['team-facts', 'team-notes']) {
-    await outputOf(world, 'web', `seq ${RECORDS} | kafka-console-producer.sh ${GRANTED} --topic ${topic}`);
-  }
+  await writeRecords(world);
   const { spec } = await world.broker();
   expect(spec.nodeName).toBe(NODE);
   expect(spec.containers[0].resources).toMatchObject({ requests: { memory: '768Mi' }, limits: { memory: '1Gi' } });
@@ -123,11 +132,16 @@ export async function removeClusterAndRevert(world: StrimziWorld): Promise<Figur
 export async function deleteCluster(world: StrimziWorld): Promise<Figures> {
   await world.sync([]);
   const [deleteTopics] = commandsOfPage('kafka/strimzi.md').filter((one) => one.includes('strimzi.io/cluster='));
-  const commands = `${deleteTopics}\n${UNINSTALL.deleteObjects.replace('=db', `=${CLUSTER}`)}`;
+  expect(await uninstall(world, deleteTopics)).toEqual(['data-0-events-events-broker-0']);
+  return {};
+}
+
+/** Runs some commands, and then those of the manual that remove a cluster. Returns the names of the PVCs that stay. */
+export async function uninstall(world: StrimziWorld, before = ''): Promise<string[]> {
+  const commands = `${before}\n${UNINSTALL.deleteObjects.replace('=db', `=${CLUSTER}`)}`;
   await runCommands(world.cluster, commands.replace(/-n shop/g, `-n ${NAMESPACE}`));
-  const all = (kind: string) => ({ apiVersion: 'v1', kind, namespace: NAMESPACE });
+  const all = (kind: string) => ({ apiVersion: 'v1', kind, namespace: NAMESPACE, labels: 'strimzi.io/cluster' });
   await world.api.until('all pods are gone', all('Pod'), (pods) => pods.length === 0, PATIENCE_SECONDS);
   const claims = await world.api.list(all('PersistentVolumeClaim'));
-  expect(claims.map(({ metadata }) => metadata.name)).toEqual(['data-0-events-events-broker-0']);
-  return {};
+  return claims.map(({ metadata }) => metadata.name);
 }

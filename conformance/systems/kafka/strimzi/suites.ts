@@ -24,6 +24,13 @@ export const STRIMZI_SUITES: readonly Suite[] = [
   },
   {
     ...COMMON,
+    name: 'strimzi-retain',
+    file: 'systems/kafka/tests/strimzi-retain.test.ts',
+    about: 'a cluster on Strimzi keeps its records when kubectl deletes or prunes its resources. It needs --images',
+    declared: () => declare({ hasDefaults: true }),
+  },
+  {
+    ...COMMON,
     name: 'strimzi',
     file: 'systems/kafka/tests/strimzi.test.ts',
     about: 'Kafka on Strimzi keeps its guarantees during maintenance, failures and scaling. It needs --images',

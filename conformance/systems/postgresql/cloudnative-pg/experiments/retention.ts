@@ -1,12 +1,10 @@
 // Deletes a Cluster with kubectl, and applies the same manifests again.
-import { mkdtempSync, rmSync, writeFileSync } from 'fs';
-import { tmpdir } from 'os';
-import { join } from 'path';
 import { logged } from './cluster-lost';
 import { runCommands } from '../../../../harness/documented';
 import { expected } from '../../../../harness/guarantees/broken';
 import { KubeObject } from '../../../../harness/kubernetes/api';
 import { namespaceOf } from '../../../../harness/kubernetes/namespace';
+import { kubectlWithFile } from '../../../../harness/manifest-file';
 import { Figures, seconds } from '../../../../harness/record';
 import { UNINSTALL } from '../../../../tasks/commands';
 import { CLUSTER, Declaration, INSPECTOR } from '../declaration';
@@ -23,20 +21,10 @@ function kubectl({ local, namespace }: CloudNativePgWorld, command: string): Pro
   return runCommands(local, `kubectl -n ${namespace} ${command}`);
 }
 
-async function kubectlWithFile(world: CloudNativePgWorld, command: string, items: KubeObject[]): Promise<void> {
-  const folder = mkdtempSync(join(tmpdir(), 'conformance-manifests-'));
-  try {
-    writeFileSync(join(folder, 'all.json'), JSON.stringify({ apiVersion: 'v1', kind: 'List', items }));
-    await kubectl(world, `${command} -f ${folder}/all.json`);
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
-}
-
 /** Deletes the objects of the cluster. Its client goes on. */
 function deleteManifests(world: CloudNativePgWorld): Promise<void> {
   const objects = world.objects().filter(({ kind }) => kind !== 'Deployment');
-  return kubectlWithFile(world, 'delete --ignore-not-found', objects);
+  return kubectlWithFile(world.local, 'delete --ignore-not-found', objects);
 }
 
 async function start(world: CloudNativePgWorld, objects = world.objects()): Promise<void> {
@@ -85,7 +73,7 @@ export async function addTask(world: CloudNativePgWorld): Promise<Figures> {
   await kubectl(world, `create rolebinding clusters --role=clusters --user=${ADMINISTRATOR}`);
   await kubectl(world, `create rolebinding admin --clusterrole=admin --user=${ADMINISTRATOR}`);
   const done = await seconds(async () => {
-    await kubectlWithFile(world, `apply --as=${ADMINISTRATOR}`, world.objects().filter(isOfTask));
+    await kubectlWithFile(world.local, `apply --as=${ADMINISTRATOR}`, world.objects().filter(isOfTask));
     await world.setUp();
   });
   expected((await uids()) === before, 'an instance has restarted');

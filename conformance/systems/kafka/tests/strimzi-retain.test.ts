@@ -1,0 +1,25 @@
+// Kafka on the real Strimzi, when kubectl deletes its resources.
+import { LocalCluster } from '../../../harness/cluster/cluster';
+import { recorder } from '../../../harness/record';
+import { deleteAndApply, install, pruneTopic, uninstallCluster } from '../strimzi/retention';
+import { StrimziWorld } from '../strimzi/world';
+
+const record = recorder('strimzi-retain', true);
+let world: StrimziWorld;
+
+beforeAll(async () => {
+  world = new StrimziWorld(await LocalCluster.join(process.env.CONFORMANCE_RUN!));
+});
+
+afterAll(async () => {
+  await world?.remove();
+  world?.api.close();
+});
+
+test('a broker and a controller are installed', () => record('install', () => install(world)));
+
+test('a pruned topic keeps its records', () => record('pruned-topic', () => pruneTopic(world)));
+
+test('all records are back after kubectl delete -f', () => record('deleted', () => deleteAndApply(world)));
+
+test('the commands of the manual delete the cluster', () => record('uninstalled', () => uninstallCluster(world)));
