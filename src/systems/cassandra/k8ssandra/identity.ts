@@ -6,3 +6,8 @@ export const RESIZE_PVC_ANNOTATION = 'cassandra.datastax.com/allow-storage-chang
 
 /** The library's annotation with the number of copies of each row, as on a StatefulSet. */
 export const REPLICATION_ANNOTATION = `${FIXED_ANNOTATION_PREFIX}replicationFactor`;
+
+/** Returns the name of the ConfigMap that shows that a cluster had data. */
+export function initializedConfigMap(clusterName: string): string {
+  return `${clusterName}-initialized`;
+}

@@ -231,3 +231,18 @@ test('the table of docs/cassandra/README.md is up to date: npm run generate', ()
   expect(page).toContain('| repair |');
   expect(cassandraMarkdown(page)).toBe(page);
 });
+
+test.each([true, false])('the setup Job records data only if the storage is retained (%s)', (retain) => {
+  const { users, find } = declare({
+    storage: DataStorage.persistent(Size.gibibytes(10), { retain }),
+    guarantees: { keepsAcknowledgedWrites: false },
+  });
+  users.addKeyspace('profiles');
+  const [{ command, env }] = find('Job', 'users-setup').spec.template.spec.containers;
+  const includesRecord = (value: unknown) => JSON.stringify(value).includes('"users-initialized"');
+  expect([
+    /refuse-empty\.py.*record-data\.py/.test(command.join(' ')),
+    includesRecord(env),
+    includesRecord(find('Role', 'users-setup').rules),
+  ]).toEqual([retain, retain, retain]);
+});

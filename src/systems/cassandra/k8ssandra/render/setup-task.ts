@@ -4,8 +4,10 @@ import { podPrefix } from './names';
 import { ApiPermission, TaskPlan, WorkloadPlan } from '../../../../core/plan';
 import { withoutUndefined } from '../../../../core/plan/absent';
 import { strippedScriptReader } from '../../../../core/script/script-folder';
+import { retainsData } from '../../../../operators/custom-resources/prune-protection';
 import { partName } from '../../../../render/builtin/names';
 import { SETUP } from '../../identity';
+import { initializedConfigMap } from '../identity';
 
 const readScript = strippedScriptReader(join(__dirname, '../scripts'));
 
@@ -14,17 +16,21 @@ const EXIT_RESTORED_NOTHING = 3;
 
 /**
  * Lets the setup task wait for the operator before its own work. It then restores the backup of the plan, or checks
- * that an empty cluster has none. Other tasks are returned unchanged.
+ * that an empty cluster never had data. Other tasks are returned unchanged.
  */
 export function withOperatorSteps(plan: WorkloadPlan, task: TaskPlan): TaskPlan {
   if (task.name !== SETUP) return task;
   const { restore } = plan;
-  const scriptsForStore = storeScripts(plan);
-  const scriptsBefore = ['started.py', ...scriptsForStore];
-  const scriptsAfter = needsRestoreRecord(plan) ? ['record-restore.py'] : [];
+  const readsStore = restore !== undefined || plan.backup !== undefined;
+  const record = retainsData(plan) ? initializedConfigMap(plan.name) : undefined;
+  const scriptsBefore = ['started.py', restore ? 'restore.py' : 'refuse-empty.py'];
+  const scriptsAfter = [
+    ...(record ? ['record-data.py'] : []),
+    ...(needsRestoreRecord(plan) ? ['record-restore.py'] : []),
+  ];
   const run = (name: string) => `python3 /etc/task/files/${name}`;
   const commands = [...scriptsBefore.map(run), task.command.join(' '), ...scriptsAfter.map(run)];
-  const files = [...scriptsBefore, ...scriptsAfter, ...(scriptsForStore.length > 0 ? ['backups.py'] : [])];
+  const files = [...scriptsBefore, ...scriptsAfter, 'backups.py'];
   return {
     ...task,
     command: ['sh', '-c', [...commands.slice(0, -1), `exec ${commands[commands.length - 1]}`].join(' && ')],
@@ -32,24 +38,27 @@ export function withOperatorSteps(plan: WorkloadPlan, task: TaskPlan): TaskPlan 
       ...task.environment,
       CLUSTER: plan.name,
       // A change of the folder creates a new Job, which reads the store again.
-      ...(scriptsForStore.length > 0 && { FOLDER: medusaFolder(plan) }),
+      ...(readsStore && { FOLDER: medusaFolder(plan) }),
       ...(restore && { SOURCE_PODS: podPrefix(restore.source) }),
-      ...withoutUndefined({ BEFORE: restore?.before }),
+      ...withoutUndefined({ BEFORE: restore?.before, RECORD: record }),
     },
     files: [...task.files, ...files.map((name) => ({ name, content: readScript(name) }))],
     permissions: [
       ...(task.permissions ?? []),
       { apiGroup: 'k8ssandra.io', resource: 'k8ssandraclusters', verbs: ['get'], resourceNames: [plan.name] },
-      ...(scriptsForStore.length > 0 ? medusaPermissions(plan) : []),
+      ...(record ? recordPermissions(record) : []),
+      ...(readsStore ? medusaPermissions(plan) : []),
     ],
     ...(restore && { fatalExitCodes: [EXIT_RESTORED_NOTHING] }),
   };
 }
 
-/** Returns the script that restores a backup, or else the one that refuses an empty cluster whose store has backups. */
-function storeScripts({ backup, restore }: WorkloadPlan): string[] {
-  if (restore) return ['restore.py'];
-  return backup ? ['refuse-empty.py'] : [];
+/** `create` can't be limited to a name. */
+function recordPermissions(record: string): ApiPermission[] {
+  return [
+    { apiGroup: '', resource: 'configmaps', verbs: ['create'] },
+    { apiGroup: '', resource: 'configmaps', verbs: ['get'], resourceNames: [record] },
+  ];
 }
 
 /**

@@ -1,4 +1,4 @@
-# Functions for the steps of the setup Job that read the store. They create Medusa's resources, and the operator does the work.
+# Functions for the steps of the setup Job that read the keyspaces and the store. They create Medusa's resources, and the operator does the work.
 #
 # Environment: CLUSTER, HOST, and that of common.py.
 import collections

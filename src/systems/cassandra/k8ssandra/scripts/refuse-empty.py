@@ -1,12 +1,12 @@
-# Fails if the cluster has no keyspaces, but the store has a backup of an earlier cluster with its name. After the loss of the Kubernetes cluster,
-# only the store shows that there was data.
+# Fails if the cluster has no keyspaces, but an earlier cluster with its name had some. record-data.py shows that, and after the loss of the
+# Kubernetes cluster only a backup in the store.
 #
 # Guarantees:
 # - It runs before users are created, so no client works with the empty cluster.
 # - It waits while the store can't be read.
 # - A cluster that has a keyspace passes without the store.
 #
-# Environment: FOLDER (Medusa's folder in the store), and that of backups.py.
+# Environment: RECORD (with retained storage), FOLDER (with backups; Medusa's folder in the store), and that of backups.py.
 import sys
 
 from backups import (
@@ -17,12 +17,18 @@ from backups import (
     read_cluster,
     read_store,
 )
-from common import PAUSE, configure_cqlsh, env, until
+from common import PAUSE, config_map, configure_cqlsh, env, until
+
+
+def check_record():
+    if config_map("GET", env["RECORD"]) is not None:
+        sys.exit(
+            "the cluster is empty, but it had data. No user is created. Delete the cluster and bring its PVCs back, or add restore. "
+            f"To start empty on purpose, delete the ConfigMap {env['RECORD']}"
+        )
 
 
 def check_store():
-    if has_keyspaces():
-        return
     read_store()
     earlier = backups_of(OWN_PODS, read_cluster()["metadata"]["creationTimestamp"])
     if earlier:
@@ -33,5 +39,14 @@ def check_store():
         )
 
 
+def check_empty_cluster():
+    if has_keyspaces():
+        return
+    if "RECORD" in env:
+        check_record()
+    if "FOLDER" in env:
+        check_store()
+
+
 configure_cqlsh(env["HOST"])
-until(check_store, 3 * PAUSE)
+until(check_empty_cluster, 3 * PAUSE)

@@ -31,7 +31,7 @@ const withBackups = (...more: object[]) => ({
 function run(
   script: string,
   world: object,
-  environment: Record<string, string> = {},
+  environment: Record<string, string | undefined> = {},
 ): { changes: string[]; ending: string } {
   const env = {
     ...process.env,
@@ -68,6 +68,33 @@ test('the Job waits until the operator has started all members', () => {
     cluster({ type: 'CassandraInitialized', status: 'True' }),
   ];
   expect(worlds.map((world) => run('started.py', world).ending)).toEqual(['still waiting', 'still waiting', 'done']);
+});
+
+describe('a cluster with retained storage and without backups', () => {
+  const RETAINED = { RECORD: 'users-initialized', FOLDER: undefined };
+  const RECORDED = { objects: { configmaps: {} } };
+  const FILLED = { keyspaces: ['system', 'profiles'] };
+
+  test.each([
+    ['records that it has data', FILLED, ['create configmaps users-initialized']],
+    ['records that only once', { ...FILLED, ...RECORDED }, []],
+    ['records nothing without a keyspace', {}, []],
+  ])('%s', (_, world, changes) => {
+    expect(run('record-data.py', world, RETAINED)).toEqual({ changes, ending: 'done' });
+  });
+
+  test('gets no users if it is empty and had data', () => {
+    expect(run('refuse-empty.py', RECORDED, RETAINED).ending).toMatch(
+      /had data.*delete the ConfigMap users-initialized/,
+    );
+  });
+
+  test.each([
+    ['on its former volumes', { ...FILLED, ...RECORDED }],
+    ['empty without the ConfigMap', {}],
+  ])('starts %s', (_, world) => {
+    expect(run('refuse-empty.py', world, RETAINED)).toEqual({ changes: [], ending: 'done' });
+  });
 });
 
 describe('a cluster with backups and without restore', () => {

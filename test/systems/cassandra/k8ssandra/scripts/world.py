@@ -8,7 +8,9 @@ import common
 
 # The operator finishes each resource that the script creates with the status in `ends`.
 def api(method, group, resource, name='', body=None):
-    if method == 'POST':
+    if (method, resource) == ('POST', 'configmaps'):
+        changes.append(f"create {resource} {body['metadata']['name']}")
+    elif method == 'POST':
         changes.append(f"create {resource} {body['spec'].get('backup', '')}".strip())
         if 'generateName' in body['metadata']:
             objects[resource]['items'].append({'metadata': {'name': body['metadata']['generateName'] + 'new'}, 'status': world['ends'][resource]})
