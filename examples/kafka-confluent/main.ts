@@ -1,6 +1,16 @@
 import { App, Chart, Size } from 'cdk8s';
 import { Deployment, ImagePullPolicy } from 'cdk8s-plus-27';
-import { ConfluentOperator, DataStorage, Failure, KafkaCluster, KafkaVersion, Platform, PodSecurity } from 'cdk8s-data';
+import {
+  ConfluentOperator,
+  DataStorage,
+  Failure,
+  KafkaCluster,
+  KafkaVersion,
+  Platform,
+  PodSecurity,
+  Risk,
+  Rule,
+} from 'cdk8s-data';
 
 const app = new App();
 Platform.onPrem({
@@ -16,6 +26,10 @@ const events = new KafkaCluster(chart, 'events', {
   storage: DataStorage.persistent(Size.gibibytes(100)),
   guarantees: { survives: Failure.ZONE },
   operator: ConfluentOperator.existing({ version: '3.4.0', watches: ['orders'] }),
+  // The operator deletes the PVCs when kubectl deletes the cluster.
+  acceptedRisks: [
+    Risk.accept(Rule.DATA_INTEGRITY, 'the StorageClass retains its volumes').limitedTo('storage: retain'),
+  ],
 });
 
 const orders = events.addTopic('orders', { partitions: 12, config: { 'retention.ms': '604800000' } });

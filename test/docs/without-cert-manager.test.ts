@@ -34,6 +34,7 @@ import {
   ValkeyVersion,
 } from '../../src';
 import { warningsOf } from '../warnings';
+import { PVC_RISK } from '../systems/kafka/confluent/risk';
 
 type Program = (chart: Chart) => unknown;
 
@@ -109,6 +110,7 @@ const CLUSTERS: [string, string[], (chart: Chart, certificates?: Certificates) =
       new KafkaCluster(chart, 'events', {
         ...KAFKA,
         operator: ConfluentOperator.existing({ version: '3.4.0', watches: ['shop'] }),
+        acceptedRisks: [PVC_RISK],
         certificates,
       })
         .addTopic('orders', { partitions: 3 })

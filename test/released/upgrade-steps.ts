@@ -68,6 +68,17 @@ export const SYNTHESIS_STEPS: readonly SynthesisStep[] = [
     ],
   },
   {
+    entry: "Retained storage on Confluent's operator",
+    programs: /confluent/,
+    edits: [
+      [/^import .* from 'cdk8s';/gm, "import * as risks from 'cdk8s-data';\n$&"],
+      [
+        'operator: ConfluentOperator.existing(',
+        "acceptedRisks: [risks.Risk.accept(risks.Rule.DATA_INTEGRITY, 'the volumes are retained').limitedTo('storage: retain')], $&",
+      ],
+    ],
+  },
+  {
     entry: "Debezium's JDBC sink",
     programs: /^docs\/kafka\/connect.md:14$/,
     edits: [["'delete.enabled': 'true',", "$& 'truncate.enabled': 'true',"]],

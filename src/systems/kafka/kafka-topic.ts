@@ -35,8 +35,8 @@ export interface KafkaTopicOptions {
   readonly config?: Record<string, string>;
   /**
    * Whether the operator deletes the topic with its records when you remove it from the program. Apply a changed policy
-   * before you remove the topic. On Strimzi with retained storage, the cluster also needs `delete.topic.enable: 'true'`
-   * in its `config`. Without an operator a removed topic always stays.
+   * before you remove the topic. With retained storage, the cluster also needs `delete.topic.enable: 'true'` in its
+   * `config`. Without an operator a removed topic always stays.
    * @default - `RemovalPolicy.RETAIN`, unless the brokers' storage is ephemeral or has `retain: false`
    */
   readonly removalPolicy?: RemovalPolicy;

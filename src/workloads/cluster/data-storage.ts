@@ -18,7 +18,7 @@ export interface PersistentStorageOptions {
   /**
    * Whether PersistentVolumeClaims (PVCs) are kept when the cluster is deleted, so that the same manifests start again
    * with its data. They are also kept when it is scaled in, except on CloudNativePG and k8ssandra-operator. Confluent's
-   * operator can't keep them: there it only keeps Argo CD, Flux and Helm from deleting the cluster.
+   * operator can't keep them from kubectl, so synthesis fails there unless you accept that risk.
    * @default true
    */
   readonly retain?: boolean;

@@ -22,6 +22,7 @@ import {
   ValkeyCluster,
 } from '../../../src';
 import { collectWarnings, DECLARATIONS, flink, spark, training } from '../../core/platform/stack';
+import { PVC_RISK } from '../../systems/kafka/confluent/risk';
 
 collectWarnings();
 
@@ -109,6 +110,7 @@ describe('Kafka', () => {
         replicas: 3,
         controllers: 3,
         operator: ConfluentOperator.existing({ version: '3.4.0', watchesAll: true }),
+        acceptedRisks: [PVC_RISK],
       }),
     ],
   ])('%s has topics, groups, prefixes and wildcards', (_, props) => {

@@ -37,6 +37,7 @@ import {
 import { run as check } from '../../../src/cli/check/cli';
 import { LogEngine } from '../../fixtures/log-engine';
 import { report, sessions } from '../../systems/spark/declare';
+import { PVC_RISK } from '../../systems/kafka/confluent/risk';
 
 inEmptyFolder();
 
@@ -265,6 +266,7 @@ test('a declared operator stays if it has no gap, because a change would create 
     kafka({
       version: KafkaVersion.of('4.3.0'),
       operator: ConfluentOperator.existing({ version: '3.4.0', watches: ['shop'], globalLicense: true }),
+      acceptedRisks: [PVC_RISK],
       decision: {},
     }),
   );

@@ -12,6 +12,7 @@ import {
   PostgresVersion,
 } from '../../../src';
 import { warningsOf } from '../../warnings';
+import { withPvcRisk } from '../../systems/kafka/confluent/risk';
 
 const storage = DataStorage.persistent(Size.gibibytes(10));
 const ZONE = { guarantees: { survives: Failure.ZONE } };
@@ -57,7 +58,7 @@ test('a change that the operator refuses is not offered', () => {
   const oneController = 'or:  guarantees: { servesDuringMaintenance: false }';
 
   expect(alternatives(kafka(props), 'availability/single-point')).toContain(oneController);
-  expect(alternatives(kafka({ ...props, operator }), 'availability/single-point')).toBe(
+  expect(alternatives(kafka(withPvcRisk({ ...props, operator })), 'availability/single-point')).toBe(
     "fix: remove config['default.replication.factor']",
   );
 });

@@ -27,6 +27,7 @@ import {
   ValkeyCluster,
   ValkeyVersion,
 } from '../../../src';
+import { PVC_RISK } from '../../systems/kafka/confluent/risk';
 
 /* Small declarations of all kinds of constructs, for features that cross them. */
 
@@ -122,7 +123,10 @@ export const DECLARATIONS = {
   strimzi: (chart: Chart, values: Values) =>
     kafka(chart, values, { operator: StrimziOperator.existing({ version: '1.2.0', watchesAll: true }) }),
   confluent: (chart: Chart, values: Values) =>
-    kafka(chart, values, { operator: ConfluentOperator.existing({ version: '3.4.0', watchesAll: true }) }),
+    kafka(chart, values, {
+      operator: ConfluentOperator.existing({ version: '3.4.0', watchesAll: true }),
+      acceptedRisks: [PVC_RISK],
+    }),
   cloudNativePg: (chart: Chart, values: Values) =>
     postgres(chart, values, { replicas: 3, pooler: {}, operator: CloudNativePg.existing({ version: '1.30.2' }) }),
   k8ssandra: (chart: Chart, values: Values) =>

@@ -45,6 +45,11 @@ describe.each([
     ]);
   });
 
+  test('DESTROY is refused until the cluster allows it', () => {
+    expect(() => manifests({ operator }, DESTROY)).toThrow("config: { 'delete.topic.enable': 'true' }");
+    expect(keptKinds(manifests({ operator, ...DELETING }, DESTROY))).not.toContain('KafkaTopic');
+  });
+
   test('a topic is deleted after an apply with DESTROY', () => {
     const destroyable = manifests({ operator, ...DELETING }, DESTROY);
     expect(compareManifests(manifests({ operator, ...DELETING }), destroyable)).toContainEqual(
@@ -97,11 +102,6 @@ describe('when kubectl deletes the resources of Strimzi', () => {
     const { kafka, entityOperator, clusterCa, clientsCa } = declare(props).object('Kafka', 'events').spec;
     const { env } = entityOperator.template.topicOperatorContainer;
     expect([kafka.config['delete.topic.enable'], env, clusterCa, clientsCa]).toEqual(fields);
-  });
-
-  test('DESTROY is refused until the cluster allows it', () => {
-    expect(() => manifests({}, DESTROY)).toThrow("config: { 'delete.topic.enable': 'true' }");
-    expect(keptKinds(manifests(DELETING, DESTROY))).not.toContain('KafkaTopic');
   });
 });
 

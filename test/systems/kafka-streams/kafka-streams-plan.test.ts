@@ -2,6 +2,7 @@ import { Duration, JsonPatch, Size } from 'cdk8s';
 import { declare, synth, Totals, warnings } from './declare';
 import { ConfluentOperator, Delivery, Failure, KafkaStreamsVersion, Sink, Source, StrimziOperator } from '../../../src';
 import { expectAcceptableError } from '../../risks';
+import { PVC_RISK } from '../kafka/confluent/risk';
 
 const ONCE = { guarantees: { delivery: Delivery.EXACTLY_ONCE } };
 const ZONE = { guarantees: { survives: Failure.ZONE } };
@@ -218,7 +219,10 @@ describe('the rights of a program', () => {
     warnings(() => {
       const { objects } = synth({
         options,
-        cluster: { operator: ConfluentOperator.existing({ version: '3.4.0', watches: ['shop'] }) },
+        cluster: {
+          operator: ConfluentOperator.existing({ version: '3.4.0', watches: ['shop'] }),
+          acceptedRisks: [PVC_RISK],
+        },
       });
       jobs = JSON.stringify(objects.filter(({ kind }) => kind === 'Job'));
     });

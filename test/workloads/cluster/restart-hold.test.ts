@@ -18,6 +18,7 @@ import {
   ValkeyVersion,
 } from '../../../src';
 import { warningsOf } from '../../warnings';
+import { PVC_RISK } from '../../systems/kafka/confluent/risk';
 
 type Declare = (chart: Chart, props: BaseClusterProps) => DataCluster;
 
@@ -43,7 +44,11 @@ const NOT_HELD: Record<string, Declare> = {
   'strimzi': (chart, props) =>
     kafka(chart, { ...props, operator: StrimziOperator.existing({ ...INSTALLED, version: '1.2.0' }) }),
   'confluent': (chart, props) =>
-    kafka(chart, { ...props, operator: ConfluentOperator.existing({ ...INSTALLED, version: '3.4.0' }) }),
+    kafka(chart, {
+      ...props,
+      operator: ConfluentOperator.existing({ ...INSTALLED, version: '3.4.0' }),
+      acceptedRisks: [PVC_RISK],
+    }),
   'k8ssandra': (chart, props) =>
     cassandra(chart, { ...props, operator: K8ssandraOperator.existing({ ...INSTALLED, version: '1.32.5' }) }),
   'CloudNativePG holds': (chart, props) => singlePostgres(chart, { ...props, operator: cloudNativePg() }),

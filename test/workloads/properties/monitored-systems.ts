@@ -36,6 +36,7 @@ import {
   ValkeyVersion,
   Volcano,
 } from '../../../src';
+import { withPvcRisk } from '../../systems/kafka/confluent/risk';
 
 const image = 'registry.example.com/work:1';
 const storage = DataStorage.persistent(Size.gibibytes(100));
@@ -55,7 +56,7 @@ const sparkOperator = SparkOperator.existing({ version: '2.5.2', watches });
 type Declare = (chart: Chart, props: object) => unknown;
 
 const kafka = (chart: Chart, props: object, id = 'work') =>
-  new KafkaCluster(chart, id, { version: KafkaVersion.V4_3_1, replicas: 3, storage, ...props });
+  new KafkaCluster(chart, id, { version: KafkaVersion.V4_3_1, replicas: 3, storage, ...withPvcRisk(props) });
 const single = { replicas: 1, guarantees: { survives: Failure.NONE, servesDuringMaintenance: false } };
 
 /** Each system with its operators, and whether it has a dashboard on built-in objects and with them. */

@@ -6,7 +6,7 @@ export const STORAGE_DURABLE: RuleDefinition = {
   id: 'storage/durable',
   proves:
     'With `keepsAcknowledgedWrites`, members with state use persistent volumes, which are kept when the workload is deleted. ' +
-    "On Confluent's operator, only Argo CD, Flux and Helm keep them.",
+    "An operator that can't keep them violates `data/integrity`.",
   source:
     'Kubernetes, Volumes, emptyDir: https://kubernetes.io/docs/concepts/storage/volumes/#emptydir (removed with its pod); ' +
     'Kubernetes, StatefulSets, PersistentVolumeClaim retention: ' +

@@ -13,6 +13,7 @@ import { CustomWorkload, OperatorBehavior } from '../../../operators/custom-reso
 import { FreeFields } from '../../../operators/custom-resources/field-decisions';
 import { withPruneProtection } from '../../../operators/custom-resources/prune-protection';
 import { headlessDnsName } from '../../../workloads/cluster/members/addresses';
+import { checkRemovalPolicy } from '../server/kept-topics';
 
 const FREE_MEMBER_FIELDS = { free: ['configOverrides.log4j', 'configOverrides.log4j2', 'mountedSecrets'] };
 const FREE_FIELDS: FreeFields = { Kafka: FREE_MEMBER_FIELDS, KRaftController: FREE_MEMBER_FIELDS };
@@ -44,7 +45,10 @@ export class ConfluentWorkload extends CustomWorkload {
       name: operator.name,
       duties: DUTIES_WITHOUT_JOB,
       allowsJobs: true,
-      content: topicResource,
+      content: (cluster, topic) => {
+        checkRemovalPolicy(path, cluster, topic);
+        return topicResource(cluster, topic);
+      },
       task,
       pods: podConnections(plan),
       egress: (policy) => withPruneProtection(keepsMembers(plan), policy),

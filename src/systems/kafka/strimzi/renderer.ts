@@ -3,15 +3,14 @@ import { operations } from './operations';
 import { strimziAccess, podConnections } from './render/access';
 import { strimziCluster } from './render/cluster';
 import { topicResource, userResource } from './render/contents';
-import { brokerComponent } from './render/kafka';
 import { createdSecrets } from './render/names';
-import { checkRemovalPolicy } from './render/retention';
 import { Duty } from '../../../core/plan';
 import { CustomWorkload, OperatorBehavior } from '../../../operators/custom-resources/custom-workload';
 import { retainsData, withPruneProtection } from '../../../operators/custom-resources/prune-protection';
 import { registerManagingOperator } from '../../../operators/install/operator-conflicts';
 import { IInstalledOperator } from '../../../render/operator/installed-operator';
 import { Renderer } from '../../../render/renderer';
+import { checkRemovalPolicy } from '../server/kept-topics';
 
 /** The duties that Strimzi fulfills itself, so that the library renders no Jobs for them. */
 const DUTIES_WITHOUT_JOB: readonly Duty[] = [
@@ -39,7 +38,7 @@ export function strimziRenderer(path: string, operator: IInstalledOperator, drai
       registerManagingOperator(scope, operator, plan.namespaceName);
       let maxTopicCopies = 0;
       const content: typeof topicResource = (cluster, declared) => {
-        checkRemovalPolicy(path, cluster, brokerComponent(cluster), declared);
+        checkRemovalPolicy(path, cluster, declared);
         maxTopicCopies = Math.max(maxTopicCopies, declared.copies ?? 0);
         return topicResource(cluster, declared);
       };

@@ -19,6 +19,7 @@ import {
   ValkeyVersion,
 } from '../../../../src';
 import { compareManifests } from '../../../../src/cli/check/compare';
+import { PVC_RISK } from '../../../systems/kafka/confluent/risk';
 
 const WATCHES = { watches: ['shop'] };
 const SINGLE = { survives: Failure.NONE, servesDuringMaintenance: false };
@@ -79,7 +80,7 @@ const CLUSTERS: [string, any, object, number[], object, object][] = [
   [
     'Confluent',
     KafkaCluster,
-    { ...kafka, operator: ConfluentOperator.existing({ version: '3.4.0', ...WATCHES }) },
+    { ...kafka, operator: ConfluentOperator.existing({ version: '3.4.0', ...WATCHES }), acceptedRisks: [PVC_RISK] },
     [3, 6],
     { 'num.io.threads': '4' },
     { 'log.cleaner.delete.retention.ms': '5' },

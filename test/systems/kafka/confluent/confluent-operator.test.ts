@@ -1,5 +1,6 @@
 import { App, Chart, Size, Testing } from 'cdk8s';
 import { declare } from './declare';
+import { PVC_RISK } from './risk';
 import {
   ConfluentOperator,
   ConfluentOperatorProps,
@@ -37,6 +38,7 @@ test('an app with two clusters warns of the trial once', () => {
     version: KafkaVersion.V4_3_1,
     replicas: 3,
     storage: DataStorage.persistent(Size.gibibytes(1)),
+    acceptedRisks: [PVC_RISK],
     operator,
   });
   expect(brokers().spec.license).toBeUndefined();

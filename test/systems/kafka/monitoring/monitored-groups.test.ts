@@ -21,6 +21,7 @@ import {
   StrimziOperator,
 } from '../../../../src';
 import { AlertRule } from '../../../workloads/properties/all-alerts';
+import { withPvcRisk } from '../confluent/risk';
 
 const NAME = 'events-group-offsets';
 const image = 'registry.example.com/worker:1';
@@ -73,7 +74,7 @@ test.each([
 ])(
   'on %s, the exporter logs in with its own certificate, and only Prometheus reaches it',
   (_, operator, secrets, ca, login) => {
-    const { kafka, orders, worker, find, objects } = declare({ operator }, { egress: {} });
+    const { kafka, orders, worker, find, objects } = declare(withPvcRisk({ operator }), { egress: {} });
     orders.grantConsume(worker(), { group: 'billing' });
 
     const { metadata, spec } = find('Deployment').spec.template;

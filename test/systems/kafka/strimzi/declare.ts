@@ -9,6 +9,7 @@ import {
   Platform,
   StrimziOperator,
 } from '../../../../src';
+import { withPvcRisk } from '../confluent/risk';
 
 export const STRIMZI = StrimziOperator.existing({ version: '1.2.0', watches: ['orders'] });
 
@@ -23,7 +24,7 @@ export function declare(props: Partial<KafkaClusterProps> = {}) {
     storage: DataStorage.persistent(Size.gibibytes(100)),
     guarantees: { survives: Failure.ZONE },
     operator: STRIMZI,
-    ...props,
+    ...withPvcRisk(props),
   });
   const workload = (id: string) =>
     new Deployment(chart, id, { metadata: { name: id }, containers: [{ name: 'main', image: 'x' }] });

@@ -165,7 +165,18 @@ const POSTGRES_MISTAKES: Changes[] = [
 ];
 
 const CLUSTERS = [
-  ...subjects('Kafka', { work: KAFKA }, KAFKA_MISTAKES, STRIMZI, operator('ConfluentOperator', '3.4.0')),
+  ...subjects('Kafka', { work: KAFKA }, KAFKA_MISTAKES, STRIMZI),
+  ...subjects(
+    'Kafka',
+    {
+      work: {
+        ...KAFKA,
+        acceptedRisks: ["=Risk.accept(Rule.DATA_INTEGRITY, 'only a test').limitedTo('storage: retain')"],
+      },
+    },
+    KAFKA_MISTAKES,
+    operator('ConfluentOperator', '3.4.0'),
+  ).slice(1),
   ...subjects('PostgreSQL', { work: POSTGRES }, POSTGRES_MISTAKES),
   ...subjects(
     'PostgreSQL',

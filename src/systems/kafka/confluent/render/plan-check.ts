@@ -1,8 +1,11 @@
 import { checkConfluentVersion, kafkaRelease } from './images';
 import { refuse } from '../../../../core/guarantees/message';
+import { refuseUnlessAccepted } from '../../../../core/guarantees/named-violations';
+import { Rule } from '../../../../core/guarantees/rule';
 import { ComponentPlan, WorkloadPlan } from '../../../../core/plan';
 import { isNamespaceName } from '../../../../core/props/namespace';
 import { refusePodFields, variableNames } from '../../../../core/props/pod';
+import { retainsData } from '../../../../operators/custom-resources/prune-protection';
 import { checkPlanNames, shortenNameRemedy } from '../../../../render/builtin/names';
 import { tlsSecretName } from '../../../../workloads/cluster/clients/credentials';
 import { BROKER, CONTROLLER } from '../../identity';
@@ -103,6 +106,23 @@ export function checkPlan(path: string, plan: WorkloadPlan): void {
   }
   checkPods(path, brokers);
   checkReferences(path, plan);
+  checkRetention(path, plan);
+}
+
+/**
+ * The operator has no field that keeps the PVCs. Its webhook against such a deletion, like an admission policy, needs
+ * permissions outside of the namespace.
+ */
+function checkRetention(path: string, plan: WorkloadPlan): void {
+  if (!retainsData(plan)) return;
+  refuseUnlessAccepted(Rule.DATA_INTEGRITY, 'storage: retain', {
+    path,
+    what: 'storage',
+    problem:
+      "Confluent for Kubernetes can't retain PVCs: they are deleted when kubectl deletes or prunes the cluster, " +
+      'and their volumes too unless the StorageClass has reclaimPolicy: Retain',
+    change: 'use built-in objects or Strimzi for a new cluster',
+  });
 }
 
 function checkSecretNames(path: string, plan: WorkloadPlan): void {

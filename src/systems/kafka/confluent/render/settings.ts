@@ -2,6 +2,7 @@ import { usesMutualTls } from './listeners';
 import { refuse } from '../../../../core/guarantees/message';
 import { ComponentPlan, WorkloadPlan } from '../../../../core/plan';
 import { propertiesFile } from '../../../../core/props/properties-file';
+import { withKeptTopics } from '../../server/kept-topics';
 
 /** Prefixes of the settings that secure the Admin REST API. The engine refuses those of Kafka's own listeners. */
 const RESERVED_PREFIXES = ['kafka.rest.', 'confluent.http.server.', 'confluent.metadata.server.'];
@@ -30,7 +31,11 @@ export function serverSettings(path: string, plan: WorkloadPlan, { settings = {}
       change: 'remove one of them',
     });
   }
-  return propertiesFile({ ...throttle, ...settings, ...(usesMutualTls(plan) && AUTHORIZER_SETTINGS) })
+  return propertiesFile({
+    ...throttle,
+    ...withKeptTopics(plan, settings),
+    ...(usesMutualTls(plan) && AUTHORIZER_SETTINGS),
+  })
     .split('\n')
     .slice(0, -1);
 }

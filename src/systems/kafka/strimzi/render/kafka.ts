@@ -4,7 +4,7 @@ import { metricsConfig } from './metrics';
 import { API_VERSION, nodeRoles } from './node-pool';
 import { containerTemplate, podTemplateAdditions } from './pods';
 import { autoRebalance } from './rebalance';
-import { certificateAuthority, topicOperatorVariables, withKeptTopics } from './retention';
+import { certificateAuthority, topicOperatorVariables } from './retention';
 import { resolveStrimziConfig } from './settings';
 import { ComponentPlan, Credentials, Domain, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
@@ -16,6 +16,7 @@ import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
 import { withContainerLimits } from '../../../../render/builtin/pods/limits';
 import { resourceRequirements } from '../../../../render/builtin/pods/pod';
 import { POOLS_ANNOTATION } from '../identity';
+import { withKeptTopics } from '../../server/kept-topics';
 
 const formatGoals = (...names: string[]) =>
   names.map((name) => `com.linkedin.kafka.cruisecontrol.analyzer.goals.${name}Goal`).join(',');
@@ -96,7 +97,7 @@ export function kafkaResource(
       entityOperator: entityOperator(plan, brokers),
       kafka: {
         authorization: authorization(plan),
-        config: orNone(resolveStrimziConfig(path, withKeptTopics(plan, brokers))),
+        config: orNone(resolveStrimziConfig(path, withKeptTopics(plan, brokers.settings))),
         listeners: strimziListeners(version, plan),
         metadataVersion: plan.stateVersion,
         metricsConfig: metricsConfig(plan),
@@ -132,7 +133,7 @@ export function hasCruiseControl(plan: WorkloadPlan): boolean {
   return brokerComponent(plan).replicas > 1;
 }
 
-export function brokerComponent(plan: WorkloadPlan): ComponentPlan {
+function brokerComponent(plan: WorkloadPlan): ComponentPlan {
   return plan.components.find((component) => nodeRoles(plan, component).includes('broker'))!;
 }
 
@@ -159,7 +160,7 @@ function entityOperator(plan: WorkloadPlan, component: ComponentPlan): any {
   return {
     template: {
       pod: helperPod(plan, component),
-      topicOperatorContainer: helperContainer(plan, component, topicOperatorVariables(plan, component)),
+      topicOperatorContainer: helperContainer(plan, component, topicOperatorVariables(plan)),
       userOperatorContainer: helperContainer(plan, component),
     },
     topicOperator: { resources: withContainerLimits(plan.site, resourceRequirements(ENTITY_OPERATOR_RESOURCES)) },
