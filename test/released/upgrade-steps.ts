@@ -69,12 +69,10 @@ export const SYNTHESIS_STEPS: readonly SynthesisStep[] = [
   },
   {
     entry: "Retained storage on Confluent's operator",
-    programs: /confluent/,
     edits: [
-      [/^import .* from 'cdk8s';/gm, "import * as risks from 'cdk8s-data';\n$&"],
       [
-        'operator: ConfluentOperator.existing(',
-        "acceptedRisks: [risks.Risk.accept(risks.Rule.DATA_INTEGRITY, 'the volumes are retained').limitedTo('storage: retain')], $&",
+        /^([^]*)(operator: ConfluentOperator)/g,
+        "import * as risks from 'cdk8s-data';\n$1acceptedRisks: [risks.Risk.accept(risks.Rule.DATA_INTEGRITY, 'the volumes are retained').limitedTo('storage: retain')], $2",
       ],
     ],
   },
