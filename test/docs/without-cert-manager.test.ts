@@ -33,8 +33,8 @@ import {
   ValkeyCluster,
   ValkeyVersion,
 } from '../../src';
-import { warningsOf } from '../warnings';
 import { PVC_RISK } from '../systems/kafka/confluent/risk';
+import { warningsOf } from '../warnings';
 
 type Program = (chart: Chart) => unknown;
 

@@ -36,8 +36,8 @@ import {
 } from '../../../src';
 import { run as check } from '../../../src/cli/check/cli';
 import { LogEngine } from '../../fixtures/log-engine';
-import { report, sessions } from '../../systems/spark/declare';
 import { PVC_RISK } from '../../systems/kafka/confluent/risk';
+import { report, sessions } from '../../systems/spark/declare';
 
 inEmptyFolder();
 

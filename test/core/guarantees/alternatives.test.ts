@@ -11,8 +11,8 @@ import {
   PostgresCluster,
   PostgresVersion,
 } from '../../../src';
-import { warningsOf } from '../../warnings';
 import { withPvcRisk } from '../../systems/kafka/confluent/risk';
+import { warningsOf } from '../../warnings';
 
 const storage = DataStorage.persistent(Size.gibibytes(10));
 const ZONE = { guarantees: { survives: Failure.ZONE } };

@@ -17,8 +17,8 @@ import {
   ValkeyCluster,
   ValkeyVersion,
 } from '../../../src';
-import { warningsOf } from '../../warnings';
 import { PVC_RISK } from '../../systems/kafka/confluent/risk';
+import { warningsOf } from '../../warnings';
 
 type Declare = (chart: Chart, props: BaseClusterProps) => DataCluster;
 

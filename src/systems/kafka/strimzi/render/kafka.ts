@@ -15,8 +15,8 @@ import { contentHash } from '../../../../render/builtin/content-hash';
 import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
 import { withContainerLimits } from '../../../../render/builtin/pods/limits';
 import { resourceRequirements } from '../../../../render/builtin/pods/pod';
-import { POOLS_ANNOTATION } from '../identity';
 import { withKeptTopics } from '../../server/kept-topics';
+import { POOLS_ANNOTATION } from '../identity';
 
 const formatGoals = (...names: string[]) =>
   names.map((name) => `com.linkedin.kafka.cruisecontrol.analyzer.goals.${name}Goal`).join(',');
