@@ -8,12 +8,16 @@ import { WarningId } from '../../core/guarantees/warning-ids';
 import { Delivery, Failure, ResourcePlan } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
 import { variableNames } from '../../core/props/pod';
+import { compareVersions } from '../../core/props/version';
 import { StreamRequest } from '../../workloads/stream/stream-request';
 
 /** A pod needs some seconds to stop, to be created again, and to start Java. */
 const MIN_RESTART_MS = 30_000;
 /** The most requests for which a producer keeps the order of its records. */
 const MAX_IN_FLIGHT_REQUESTS = 5;
+/** The topic that gets the records which a handler skips. Older versions ignore the setting. */
+const DEAD_LETTER_KEY = 'errors.dead.letter.queue.topic.name';
+const DEAD_LETTERS_SINCE = '4.2.0';
 
 interface Tuning {
   readonly work: WorkDistribution;
@@ -135,21 +139,22 @@ function* configWarnings(
 /** Settings with which state or records are lost, or aborted records are read. */
 function* findDataLoss(
   { guarantees }: StreamRequest,
-  { config = {} }: KafkaStreamsOptions,
+  { config = {}, version }: KafkaStreamsOptions,
   { work: { storeCount } }: Tuning,
 ): Generator<{ key: string; problem: string; change: string }> {
   const loss = (key: string, problem: string, change = 'remove it') => ({ key, problem, change });
+  const supportsDeadLetters = compareVersions(version.version, DEAD_LETTERS_SINCE) >= 0;
   for (const [key, value] of Object.entries(config)) {
     if (
       guarantees.delivery !== undefined &&
       key.endsWith('exception.handler') &&
       value.includes('.LogAndContinue') &&
-      config['errors.deadletterqueue.topic.name'] === undefined
+      !(supportsDeadLetters && DEAD_LETTER_KEY in config)
     ) {
       yield loss(
         key,
         'it drops records, although their delivery is guaranteed',
-        "remove it, or add 'errors.deadletterqueue.topic.name'",
+        supportsDeadLetters ? `remove it, or add '${DEAD_LETTER_KEY}' with a topic of writes` : undefined,
       );
     }
     // StreamsConfig overrides the level only if it has no prefix or the prefix `consumer.`

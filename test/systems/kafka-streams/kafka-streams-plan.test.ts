@@ -347,6 +347,16 @@ test.each<[string, Totals, string]>([
   expectAcceptableError((acceptedRisks) => synth({ options, props: { ...props, acceptedRisks } }), new RegExp(problem));
 });
 
+test('a handler may skip records into a dead letter queue, in versions that have one', () => {
+  const config = {
+    'processing.exception.handler': 'o.a.k.LogAndContinueHandler',
+    'errors.dead.letter.queue.topic.name': 'totals',
+  };
+  expect(() => synth({ props: ONCE, options: { config } })).not.toThrow();
+  const version = KafkaStreamsVersion.of('4.1.0');
+  expect(() => synth({ props: ONCE, options: { config, version } })).toThrow('drops records');
+});
+
 test('drains may evict all unready pods only if a rebalance does not make them unready', () => {
   const policyOf = (http?: { port: number; readinessPath: string }) =>
     synth({ options: { http } }).find('PodDisruptionBudget').spec.unhealthyPodEvictionPolicy;
