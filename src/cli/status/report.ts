@@ -56,7 +56,7 @@ export interface StatusProblem {
   readonly preventsRestart?: boolean;
 }
 
-/** Returns the problems in the order for a reader: root causes, other causes, the latest past ones, symptoms, remarks. */
+/** Orders the problems for a reader: root causes, present causes, past ones from the latest on, symptoms, remarks. */
 export function withCausesFirst(problems: readonly StatusProblem[]): StatusProblem[] {
   const rank = ({ state, isRootCause, isSymptom }: StatusProblem) => {
     if (isPassingState(state)) return 3;

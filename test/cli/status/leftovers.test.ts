@@ -1,4 +1,4 @@
-import { clusterWith, POSTGRES, setContainer, statusOf, VALKEY } from './programs';
+import { CASSANDRA, clusterWith, KAFKA, POSTGRES, setContainer, statusOf, VALKEY } from './programs';
 import { run } from '../../../src/cli/status/cli';
 import { FakeCluster, hoursAgo } from '../cluster/fake-cluster';
 import { stored, warning } from '../cluster/installed';
@@ -43,6 +43,15 @@ test('a cluster that kubectl has pruned is gone, and the command for the rest sp
   expect(new Set(command.match(/\S+(?=\/)/g))).toEqual(
     new Set(unpruned.map((kind) => kind.toLowerCase().replace(/certificate|issuer/, '$&.cert-manager.io'))),
   );
+});
+
+test.each([
+  ['Kafka', KAFKA],
+  ['Cassandra', CASSANDRA],
+])('%s is gone after a prune too', async (_, program) => {
+  const cluster = clusterWith(program);
+  for (const kind of ['ConfigMap', 'CronJob', 'Job', 'Pod', 'Service', 'StatefulSet']) cluster.remove(kind);
+  expect(await statusOf(cluster)).toMatch(/ leftovers .*\n +-> if it is meant to be gone, run .* networkpolicy\//);
 });
 
 test('a cluster whose StatefulSet and Services were deleted is down', async () => {
