@@ -12,14 +12,14 @@ import { partName, TASK_HASH_LENGTH } from '../../render/builtin/names';
 
 /**
  * Returns the alerts for failed Jobs and drills, and for backups if a task makes them. `prefix`: the first word of
- * their names, such as `Valkey`.
+ * their names, such as `Valkey`. `taskPattern`: as for `jobFailedAlert()`.
  */
-export function taskAlerts(prefix: string, plan: WorkloadPlan): Alert[] {
+export function taskAlerts(prefix: string, plan: WorkloadPlan, taskPattern?: string): Alert[] {
   const { backup, tasks } = plan;
   const makesBackups =
     backup !== undefined && tasks.some(({ name, kind }) => name === BACKUP_TASK && kind === TaskKind.CRON_JOB);
   return [
-    jobFailedAlert(prefix, plan),
+    jobFailedAlert(prefix, plan, taskPattern),
     ...(makesBackups ? [backupFailedAlert(prefix, plan), backupOldAlert(prefix, plan, backup)] : []),
     ...drillAlerts(prefix, plan),
   ];
@@ -27,17 +27,18 @@ export function taskAlerts(prefix: string, plan: WorkloadPlan): Alert[] {
 
 /**
  * Returns the alert for a failed Job of a task. It matches the Jobs by a name pattern, because grants add tasks after
- * the plan is made.
+ * the plan is made. By default a task's name is one word, so that the Jobs of `db-two` are not taken for those of `db`.
  */
 export function jobFailedAlert(
   prefix: string,
   { name, namespaceName }: Pick<WorkloadPlan, 'name' | 'namespaceName'>,
+  taskPattern = '[a-z]+',
 ): Alert {
   return {
     name: `${prefix}JobFailed`,
     rule: Rule.GUARANTEES_CONTRADICTION.id,
     severity: AlertSeverity.WARNING,
-    expression: failedJobsCondition(namespaceName, `${name}-[a-z]+-[0-9a-f]{${TASK_HASH_LENGTH}}`),
+    expression: failedJobsCondition(namespaceName, `${name}-${taskPattern}-[0-9a-f]{${TASK_HASH_LENGTH}}`),
     forSeconds: 2 * MINUTE,
     summary:
       'The Job {{ $labels.job_name }} has failed and does not try again, so the cluster may differ from its declaration.',

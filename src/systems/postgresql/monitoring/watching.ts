@@ -1,6 +1,6 @@
 import { serverAlerts } from './alerts';
 import { METRICS_PORT } from './exporter';
-import { SERVER, SUPERUSER } from '../identity';
+import { IMPORT, SERVER, SUPERUSER } from '../identity';
 import { builtinDashboard } from './panels';
 import { manualPageUrl, withRunbooks } from '../../../core/metrics/alerts';
 import { MetricsRequest } from '../../../core/metrics/metrics';
@@ -19,7 +19,7 @@ export function monitoring(plan: WorkloadPlan, metrics: MetricsRequest, hasOpera
   const alerts = [
     ...(hasOperator ? [] : serverAlerts(plan)),
     certificateNotRenewedAlert('Postgres', plan, [SERVER, SUPERUSER]),
-    ...taskAlerts('Postgres', plan),
+    ...taskAlerts('Postgres', plan, `([a-z]+|${IMPORT}-.+)`),
   ];
   return {
     port: METRICS_PORT.name,

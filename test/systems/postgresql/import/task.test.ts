@@ -1,5 +1,13 @@
 import { Testing } from 'cdk8s';
-import { PostgresClusterProps, PostgresDatabaseOptions, PostgresImport, Risk, Rule, ServerCa } from '../../../../src';
+import {
+  Metrics,
+  PostgresClusterProps,
+  PostgresDatabaseOptions,
+  PostgresImport,
+  Risk,
+  Rule,
+  ServerCa,
+} from '../../../../src';
 import { warningsOf } from '../../../warnings';
 import { containerOf, declare, OPERATED, variables } from '../declare';
 import { secret } from '../existing/declare';
@@ -98,4 +106,11 @@ test.each<[string, Changes, string]>([
   ['a pattern of extensions', { source: { omittedExtensions: ['aws_.*'] } }, 'importFrom.omittedExtensions'],
 ])('%s is refused', (_, changes, message) => {
   expect(() => importing(changes)).toThrow(message);
+});
+
+test('a failed import raises the alert for failed Jobs', () => {
+  const { db, find } = declare({ metrics: Metrics.ofSystem() });
+  db.addDatabase('old_orders', { locale: 'C', importFrom: SOURCE });
+  const { expr } = find('PrometheusRule').spec.groups[0].rules.find(({ alert }: any) => alert === 'PostgresJobFailed');
+  expect(find('Job', 'db-import').metadata.name).toMatch(new RegExp(`^${/job_name=~"([^"]+)"/.exec(expr)![1]}$`));
 });
