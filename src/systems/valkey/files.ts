@@ -152,6 +152,7 @@ export function serverFiles(settings: SettingsInput): FilePlan[] {
           script('late-failover.sh'),
           script('busy-loop.sh'),
           script('proxy.sh'),
+          script('proxy-state.sh'),
           script('close-clients.lua'),
           proxyFile(failoverSeconds),
         ]

@@ -15,6 +15,7 @@ import {
 import { parseImage } from '../../../support/model/read/image';
 
 const readScript = scriptReader(join(__dirname, 'scripts'));
+const readPodScript = scriptReader(join(__dirname, '../scripts'));
 
 const ALERTS_PAGE = 'docs/valkey/alerts.md';
 const CONNECTIONS_RUNBOOK = `${ALERTS_PAGE}#valkeyconnectionsnearlimit`;
@@ -25,7 +26,7 @@ export const VALKEY_LIVE: LiveDefinition = {
     checks: (ready) =>
       ready.map((member) => ({
         candidates: [member],
-        script: healthCheckScript(readScript('health.sh')),
+        script: healthCheckScript(readPodScript('proxy-state.sh') + readScript('health.sh')),
         timeoutSeconds: 80,
       })),
     faults(results) {

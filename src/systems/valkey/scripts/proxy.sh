@@ -10,6 +10,8 @@
 
 # shellcheck source=common.sh
 . "${BASH_SOURCE%/*}/common.sh"
+# shellcheck source=proxy-state.sh
+. "${BASH_SOURCE%/*}/proxy-state.sh"
 
 MOST_REPLICAS=7
 FREE_CONNECTIONS=100

@@ -10,8 +10,6 @@
 # shellcheck source=common.sh
 . "${BASH_SOURCE%/*}/common.sh"
 
-: "${PROXY_STATE:=/dev/tcp/127.0.0.1/$PROXY_STATE_PORT}"
-
 not_ready() {
   echo "$1"
   exit 1
@@ -66,16 +64,10 @@ check_promotable() {
   not_ready 'the server has not copied the primary'
 }
 
-# Prints the state that proxy.sh describes. Fails if the proxy has no port for it, as in a pod of an earlier release.
-proxy_state() {
-  {
-    printf 'GET / HTTP/1.0\r\n\r\n' >&3
-    timeout 3 tail -n 1 <&3
-  } 2> /dev/null 3<> "$PROXY_STATE"
-}
-
 check_proxy() {
-  if ! has_line "$(proxy_state || ask localhost "$PROXY_PORT" role)" 'master|full'; then
+  # shellcheck source=proxy-state.sh
+  . "${BASH_SOURCE%/*}/proxy-state.sh"
+  if ! has_line "$(proxy_state 3 || ask localhost "$PROXY_PORT" role)" 'master|full'; then
     not_ready 'the proxy finds no primary that accepts writes'
   fi
 }

@@ -2,7 +2,7 @@
 # Asks the server of a Valkey pod, and its Sentinel and proxy if it has them. Prints some fields of INFO, required-replicas, sentinel and proxy.
 # A process that does not answer has no fields, or an empty value. A server that has no free connection has only the fact server-full.
 #
-# Environment: REPLICAS, and REDISCLI_AUTH for the client.
+# Environment: REPLICAS, and REDISCLI_AUTH for the client. The script follows proxy-state.sh.
 
 FIELDS='role|master_link_status|min_slaves_good_slaves|aof_last_write_status|used_memory|maxmemory|maxmemory_policy'
 
@@ -20,14 +20,6 @@ ask() {
   cli --tls --cacert /etc/tls/ca.crt -h localhost -p "$@"
 }
 
-# Prints master, full or none. Fails if the proxy has no port for that, as in a pod of an earlier release.
-proxy_state() {
-  {
-    printf 'GET / HTTP/1.0\r\n\r\n' >&3
-    timeout 8 tail -n 1 <&3
-  } 2> /dev/null 3<> /dev/tcp/127.0.0.1/6383
-}
-
 # A full server sends an error and closes the connection, sometimes before the client has sent its command.
 info=$(
   trap '' PIPE
@@ -41,7 +33,7 @@ elif [[ $info == *role:* ]]; then
 fi
 if ((REPLICAS > 1)); then
   echo "sentinel $(ask 26379 sentinel ckquorum primary | head -n 1)"
-  echo "proxy $(proxy_state || ask 6380 role | head -n 1)"
+  echo "proxy $(proxy_state 8 || ask 6380 role | head -n 1)"
 fi
 if [[ $info == *aof_enabled:1* ]]; then
   report_volume /data appendonlydir
