@@ -71,7 +71,9 @@ test.each([
       if (type === 'text' || /^>>> '(?!end)[^]*Bad directive/m.test(read(name, '1'))) return [];
       const [min, max] = words[0].split('..').map((limit) => (limit === '' ? Infinity : Number(limit)));
       const texts = type === 'word' ? [...words, 'true'] : [...aroundLimits(min, max), '200', '2MB', '2Mi', '"7"'];
-      return texts.map((value) => [name, value] as const);
+      const isOnlyRefusedByLibrary = (value: string) =>
+        words.includes('because') && Number(value.replaceAll('"', '')) < min;
+      return texts.filter((value) => !isOnlyRefusedByLibrary(value)).map((value) => [name, value] as const);
     });
     return compare(
       samples,

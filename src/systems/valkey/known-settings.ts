@@ -3,7 +3,8 @@ import { parseSizeBytes } from '../../core/props/hint-code';
 
 /**
  * The settings of Valkey 8.1 and 9.1 that concern neither addresses, files, logins nor the choice of the primary, by
- * the values that the server accepts. The suite `settings` compares them with the servers.
+ * the values that the server accepts. A reason follows a minimum that is above the server's. The suite `settings`
+ * compares them with the servers.
  */
 const NAMES: Record<string, string> = {
   'bytes 0..': `
@@ -30,11 +31,12 @@ const NAMES: Record<string, string> = {
   'number 1..': 'active-defrag-max-scan-fields',
   'number 1..10': 'active-expire-effort',
   'number 1..1000': 'max-new-connections-per-cycle max-new-tls-connections-per-cycle',
-  'number 1..2147483647': 'databases repl-timeout',
+  'number 1..2147483647': 'databases',
   'number 1..256': 'io-threads',
   'number 1..4294967295': 'maxclients',
   'number 1..64': 'maxmemory-samples',
   'number 1..99': 'active-defrag-cycle-max active-defrag-cycle-min',
+  'number 11..2147483647 because an idle primary pings its replicas every 10 s': 'repl-timeout',
   'text': `
     client-output-buffer-limit latency-tracking-info-percentiles loadmodule locale-collate maxmemory-clients
     notify-keyspace-events tls-ciphers tls-ciphersuites tls-protocols`,
@@ -73,7 +75,7 @@ interface Correction {
   readonly nearest: string;
 }
 
-/** Returns the valid values of a setting, if the server doesn't start with this one. */
+/** Returns the valid values of a setting, if this is none of them. */
 export function findInvalidValue(name: string, value: string, isRedis: boolean): Correction | undefined {
   const [type, ...words] = ((isRedis && IN_REDIS[name]) || (TUNABLE_SETTINGS.get(name) ?? 'text')).split(' ');
   if (type === 'text') return undefined;
@@ -86,15 +88,17 @@ export function findInvalidValue(name: string, value: string, isRedis: boolean):
     const word = { true: 'yes', on: 'yes', false: 'no', off: 'no' }[text] ?? text;
     return { expected: `one of ${words.join(', ')}`, nearest: nearestWord(word, words).word };
   }
-  const [min, max] = words[0].split('..').map((limit) => (limit === '' ? Infinity : Number(limit)));
+  const [limits, ...reason] = words;
+  const [min, max] = limits.split('..').map((limit) => (limit === '' ? Infinity : Number(limit)));
   const isBytes = type === 'bytes';
   const [, digits, unit = 'b'] = (isBytes ? /^(\d+)([kmg]b?|b)?$/ : /^(0|-?[1-9]\d*)$/).exec(text) ?? [];
   const amount = Number(digits) * BYTE_UNITS[unit];
   if (amount >= min && amount <= max) return undefined;
   const range = max === Infinity ? `of ${min} or more` : `from ${min} to ${max}`;
   const meant = amount || (isBytes && parseSizeBytes(value)) || parseInt(text, 10) || 0;
+  const expected = isBytes ? `a number of bytes ${range}, which may end with kb, mb or gb` : `a whole number ${range}`;
   return {
-    expected: isBytes ? `a number of bytes ${range}, which may end with kb, mb or gb` : `a whole number ${range}`,
+    expected: reason.length > 0 ? `${expected}, ${reason.join(' ')}` : expected,
     nearest: String(Math.min(max, Math.max(min, meant))),
   };
 }

@@ -32,9 +32,6 @@ const PASSWORD_SETTINGS = /^(requirepass|(master|primary)(auth|user)|user|tls-.*
 const NOT_IN_REDIS =
   /^(active-defrag-cycle-us|commandlog-|extended-redis-|hide-user-data-|log-|max-new-|prefetch-|rdb-version-)/;
 
-/** An idle primary pings its replicas every 10 s. */
-const MIN_REPLICATION_TIMEOUT_SECONDS = 11;
-
 /** The server that reads the settings. */
 interface ServerTraits {
   /** Whether the library knows the settings of its version. */
@@ -63,14 +60,6 @@ export function checkUserSettings(
         got: formatValue(value),
         expected: 'a text of one line',
         change: `write '${name}': ${value === '' ? '\'""\'' : "'...'"}`,
-      });
-    }
-    if (name === 'repl-timeout' && !(Number(value) >= MIN_REPLICATION_TIMEOUT_SECONDS)) {
-      refuse({
-        ...complaint,
-        got: formatValue(value),
-        expected: `${MIN_REPLICATION_TIMEOUT_SECONDS} or more, because an idle primary pings its replicas every 10 s`,
-        change: `write '${name}': '${Math.max(MIN_REPLICATION_TIMEOUT_SECONDS, parseInt(value, 10) || 0)}'`,
       });
     }
     const invalid = findInvalidValue(name, value, isRedis);

@@ -260,7 +260,11 @@ test.each<[string, Partial<ValkeyClusterProps>, RegExp]>([
     /Redis 7.2 does not have/,
   ],
   ['a misspelled value', { config: { appendfsync: 'everysecond' } }, /fix: write 'appendfsync': 'everysec'/],
-  ['a timeout that disconnects idle replicas', { config: { 'repl-timeout': '5' } }, /expected 11 or more/],
+  [
+    'a timeout that disconnects idle replicas',
+    { config: { 'repl-timeout': '5' } },
+    /from 11 to .*, because an idle primary pings[^]*'repl-timeout': '11'/,
+  ],
   ['a version as a text', { version: '8' as never }, /fix: version: ValkeyVersion.of\('8.1.9'\)/],
   [
     'an operator',
