@@ -87,7 +87,7 @@ export const VALKEY_CLAIMS: readonly Claim[] = [
     'stalls',
     DERIVED,
     [],
-    'the disk of one replica hangs for 15 s, those of both for 1.5 s, and that of the primary for 3 s; scripts run for 1 s; no write is refused',
+    'the disk of one replica hangs for 15 s, those of both for 1.5 s, and that of the primary for 3 s; scripts run for about 1.5 s; no write is refused',
   ),
   proves(
     'install-tuned',

@@ -7,35 +7,44 @@ import { Connection } from './connection';
 import { CLIENT } from './declaration';
 import { PATIENCE_SECONDS, ValkeyWorld } from './world';
 import { volumeFolder } from '../../harness/cluster/volumes';
-import { expected } from '../../harness/guarantees/broken';
+import { Broken, expected } from '../../harness/guarantees/broken';
 import { containerId } from '../../harness/kubernetes/status';
 import { Figures, secondsSince } from '../../harness/record';
 
 const MIB = 1024 * 1024;
 
-/** It counts CPU time, because TIME stands still during a script. */
-export const BUSY_LOOP = "local stop = os.clock() + ARGV[1] while os.clock() < stop do end return 'done'";
-
 /**
- * Runs a script for 12 s, or longer on a busy machine. It must get its answer, another client must keep its connection,
- * and the primary must stay.
+ * TIME stands still during a script, and os.clock() counts CPU time, which passes slowly on a busy machine. So the clock
+ * is the time that the server has spent in INFO, which is about two thirds of the script's.
  */
-export async function longScript(world: ValkeyWorld): Promise<Figures> {
-  const primary = await world.primary(),
-    login = await world.login(CLIENT);
-  const [caller, bystander] = [
-    await Connection.open(login, PATIENCE_SECONDS),
-    await Connection.open(login, PATIENCE_SECONDS),
-  ];
+const BUSY_LOOP = `
+  local function now() return redis.call('INFO', 'commandstats'):match('cmdstat_info:calls=%d+,usec=(%d+)') * 1.5e-6 end
+  local stop = now() + ARGV[1]
+  while now() < stop do end`;
+
+/** Runs a script of about this duration through the Service, and returns its seconds. It must get its answer. */
+export async function runScript(world: ValkeyWorld, aboutSeconds: number): Promise<number> {
+  const connection = await Connection.open(await world.login('default'), PATIENCE_SECONDS);
   const began = Date.now();
-  const answers = await Promise.all(
-    [caller.send('EVAL', BUSY_LOOP, '0', '12'), sleep(1000).then(() => bystander.send('PING'))].map((sent) =>
-      sent.catch(String),
-    ),
-  );
-  const scriptSeconds = secondsSince(began);
-  [caller, bystander].forEach((connection) => connection.close());
-  expected(answers.join() === 'done,PONG', `the script and another client got ${answers.join(' and ')}`);
+  try {
+    await connection.send('EVAL', BUSY_LOOP, '0', String(aboutSeconds));
+    return secondsSince(began);
+  } catch (failed) {
+    throw new Broken(`a script has failed after ${secondsSince(began)} s: ${String(failed)}`);
+  } finally {
+    connection.close();
+  }
+}
+
+/** Runs a script for about 12 s. Another client must keep its connection, and the primary must stay. */
+export async function longScript(world: ValkeyWorld): Promise<Figures> {
+  const primary = await world.primary();
+  const bystander = await Connection.open(await world.login(CLIENT), PATIENCE_SECONDS);
+  const [scriptSeconds, answer] = await Promise.all([
+    runScript(world, 12),
+    sleep(3000).then(() => bystander.send('PING').catch(String)),
+  ]).finally(() => bystander.close());
+  expected(answer === 'PONG', `another client got ${String(answer)}`);
   await world.settled();
   expected((await world.primary()).metadata.uid === primary.metadata.uid, 'the script has caused a failover');
   return { scriptSeconds };

@@ -7,13 +7,13 @@ import { Connection, Login } from './connection';
 import { CLIENT } from './declaration';
 import { inject, roles } from './gray-failures';
 import { unplanned } from './judge';
-import { BUSY_LOOP } from './limits';
+import { runScript } from './limits';
 import { PATIENCE_SECONDS, PROXY_PORT, SERVER_PORT, ValkeyWorld } from './world';
 import { Broken, expected } from '../../harness/guarantees/broken';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { isReady } from '../../harness/kubernetes/status';
 import { poll } from '../../harness/poll';
-import { Figures, seconds, secondsSince } from '../../harness/record';
+import { Figures, secondsSince } from '../../harness/record';
 
 /** Longer than all failed liveness probes that a restart needs. */
 const OBSERVED_SECONDS = 90;
@@ -141,12 +141,12 @@ export async function slowServer(world: ValkeyWorld): Promise<Figures> {
  * ended.
  */
 export async function longScripts(world: ValkeyWorld): Promise<Figures> {
-  const connection = await Connection.open(await world.login(CLIENT), PATIENCE_SECONDS);
-  const run = (cpuSeconds: number) => connection.send('EVAL', BUSY_LOOP, '0', String(cpuSeconds));
-  const slowdown = (await seconds(() => run(2))) / 2;
-  const cpuSeconds = world.declaration.failoverSeconds! / 2 / slowdown;
-  const runAndPause = () => run(cpuSeconds).then(() => sleep(8000));
-  return leftAlone(world, await world.pods(), runAndPause).finally(() => connection.close());
+  let scriptSeconds = 0;
+  const figures = await leftAlone(world, await world.pods(), async () => {
+    scriptSeconds = Math.max(scriptSeconds, await runScript(world, world.declaration.failoverSeconds! / 2));
+    await sleep(8000);
+  });
+  return { ...figures, scriptSeconds };
 }
 
 /**

@@ -1,12 +1,11 @@
 // The experiment with delays that are too short for a failover. The primary must not take them for a cut network.
 import { setTimeout as sleep } from 'timers/promises';
-import { Connection } from './connection';
-import { CLIENT, ValkeyDeclaration } from './declaration';
+import { ValkeyDeclaration } from './declaration';
 import { inject, roles } from './gray-failures';
 import { withoutLoss } from './judge';
-import { BUSY_LOOP } from './limits';
+import { runScript } from './limits';
 import { install } from './maintenance';
-import { PATIENCE_SECONDS, ValkeyWorld } from './world';
+import { ValkeyWorld } from './world';
 import { LocalCluster } from '../../harness/cluster/cluster';
 import { removeDisks, useDisks } from '../../harness/cluster/disks';
 import { expected } from '../../harness/guarantees/broken';
@@ -23,15 +22,6 @@ async function hangDisks(world: ValkeyWorld, pods: KubeObject[], seconds: number
   await sleep(REST_SECONDS * 1000);
 }
 
-async function runScripts(world: ValkeyWorld, count: number): Promise<void> {
-  const connection = await Connection.open(await world.login(CLIENT), PATIENCE_SECONDS);
-  for (let i = 0; i < count; i++) {
-    await connection.send('EVAL', BUSY_LOOP, '0', '1');
-    await sleep(REST_SECONDS * 1000);
-  }
-  connection.close();
-}
-
 /** Installs a cluster on disks that can hang. With the shortest `failoverAfter`, no write may be refused. */
 export async function stalls(cluster: LocalCluster, declaration: ValkeyDeclaration): Promise<Figures> {
   const world = new ValkeyWorld(cluster, declaration);
@@ -45,7 +35,10 @@ export async function stalls(cluster: LocalCluster, declaration: ValkeyDeclarati
       await hangDisks(world, replicas.slice(1), 15);
       await hangDisks(world, replicas, 1.5);
       await hangDisks(world, [primary], 3);
-      await runScripts(world, 3);
+      for (let i = 0; i < 3; i++) {
+        await runScript(world, 1.5);
+        await sleep(REST_SECONDS * 1000);
+      }
     });
     expected((await world.primary()).metadata.uid === primary.metadata.uid, 'a delay has caused a failover');
     const refused = (await refusals()) - before;
