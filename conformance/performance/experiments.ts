@@ -6,7 +6,7 @@ import { KubeObject } from '../harness/kubernetes/api';
 import { Figures, secondsSince } from '../harness/record';
 
 /** A multiple of the periods of all probes. */
-const IDLE_SECONDS = 30;
+const IDLE_SECONDS = 60;
 const CALM_SECONDS = 10;
 const PATIENCE_SECONDS = 120;
 const WITNESS = 'witness';
