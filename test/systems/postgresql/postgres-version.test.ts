@@ -27,7 +27,9 @@ test('the data of version 18 is on the claim, and not in the default folder of i
   const server = containerOf(declare({ version: V18 }).find('StatefulSet'));
   const { mountPath } = server.volumeMounts.find(({ name }: { name: string }) => name === 'data');
   expect(variables(server).PGDATA).toBe(`${mountPath}/pgdata`);
-  expect(server.readinessProbe.exec.command).toEqual(['/usr/lib/postgresql/18/bin/pg_isready']);
+  for (const probe of [server.readinessProbe, server.livenessProbe]) {
+    expect(probe.exec.command.at(-1)).toBe('/usr/lib/postgresql/18/bin/pg_isready');
+  }
 });
 
 test('CloudNativePG gets its image of version 18', () => {

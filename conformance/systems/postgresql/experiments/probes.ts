@@ -15,7 +15,7 @@ import { PATIENCE_SECONDS } from '../client';
 import { PostgresWorld, SERVER } from '../world';
 import { copyOf } from '../worlds';
 
-/** The duration of each control. It is longer than the three failed probes that restart a server. */
+/** The duration of each control. It is longer than the two failed probes that restart a server. */
 const OBSERVED_SECONDS = 70;
 
 const observe = () => sleep(OBSERVED_SECONDS * 1000);

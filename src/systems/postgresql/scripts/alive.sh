@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Liveness probe of the single instance of PostgreSQL. It fails only if the server listens, but doesn't answer.
+# Liveness probe of the single instance of PostgreSQL. It fails only if the server listens, but doesn't answer. The argument may be the path of pg_isready.
 #
 # Guarantees:
 # - It passes while nothing listens, as during initdb and a restore.
@@ -31,7 +31,7 @@ postmaster_runs_or_waits_for_disk() {
   return 1
 }
 
-pg_isready --quiet
+"${1:-pg_isready}" --quiet
 if (($? != NO_RESPONSE)); then
   exit 0
 fi

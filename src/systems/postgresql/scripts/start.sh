@@ -140,15 +140,16 @@ preload_statistics() {
   fi
 }
 
-mounted_certificates() {
-  cat "$etc/tls/tls.crt" "$etc/tls/ca.crt"
+# Sets `mounted`, and starts no program.
+read_certificates() {
+  mounted=$(< "$etc/tls/tls.crt")$(< "$etc/tls/ca.crt")
 }
 
 # reload_changed_certificates CERTIFICATES: the argument has those that the server has loaded.
 reload_changed_certificates() {
-  local loaded=$1 mounted
+  local loaded=$1
   while sleep "$WATCH_SECONDS"; do
-    mounted=$(mounted_certificates)
+    read_certificates
     if [ "$mounted" != "$loaded" ]; then
       loaded=$mounted
       kill -HUP "$server"
@@ -157,12 +158,12 @@ reload_changed_certificates() {
 }
 
 run_server() {
-  local certificates
-  certificates=$(mounted_certificates)
+  local mounted
+  read_certificates
   postgres "${settings[@]}" &
   server=$!
   trap 'kill -INT "$server"' TERM INT
-  reload_changed_certificates "$certificates" &
+  reload_changed_certificates "$mounted" &
   # A signal ends the first wait, but not the server.
   wait "$server" || wait "$server"
 }

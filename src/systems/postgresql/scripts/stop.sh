@@ -5,7 +5,7 @@
 # Environment: PGDATA, ANSWER_SECONDS (45).
 set -euo pipefail
 
-# A kill empties unlogged tables, so the server gets as long as in three liveness probes.
+# A kill empties unlogged tables, so the server gets three times as long as in a liveness probe.
 export ANSWER_SECONDS=${ANSWER_SECONDS:-45}
 
 if bash "$(dirname "${BASH_SOURCE[0]}")/alive.sh"; then

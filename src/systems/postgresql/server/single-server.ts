@@ -9,6 +9,8 @@ import { script } from '../scripts';
 
 const FILES_PATH = '/etc/postgresql/files';
 
+/** The period of ready.sh, and the time for which it waits. So it always runs while the server is not Ready. */
+const READINESS_SECONDS = 10;
 /** The longest time that alive.sh waits for the server, with a margin. */
 const LIVENESS_TIMEOUT_SECONDS = 30;
 /** The same for stop.sh. */
@@ -33,6 +35,27 @@ const PLAINTEXT_RULES = [
   `hostnossl all +${DECLARED_USERS} all scram-sha-256`,
 ];
 
+/** Returns the probes, which are rare because each run costs the CPU of many idle seconds of the server. */
+function probes(pgIsReady: string[]): Pick<ComponentPlan, 'startupProbe' | 'readinessProbe' | 'livenessProbe'> {
+  return {
+    // Its success makes the kubelet run the readiness probe at once. It must not wait for the server, because the
+    // liveness probe begins only afterwards.
+    startupProbe: { command: ['true'], periodSeconds: 1, timeoutSeconds: 30, failureThreshold: 30 },
+    readinessProbe: {
+      command: ['bash', `${FILES_PATH}/ready.sh`, String(READINESS_SECONDS), ...pgIsReady],
+      periodSeconds: READINESS_SECONDS,
+      timeoutSeconds: READINESS_SECONDS + 10,
+      failureThreshold: 1,
+    },
+    livenessProbe: {
+      command: ['bash', `${FILES_PATH}/alive.sh`, ...pgIsReady],
+      periodSeconds: 30,
+      timeoutSeconds: LIVENESS_TIMEOUT_SECONDS,
+      failureThreshold: 2,
+    },
+  };
+}
+
 /** The single instance without an operator: its start script, files and Secrets. */
 export function singleServer(request: PlanRequest, plan: WorkloadPlan, initializeAgain?: string): ComponentPlan {
   const {
@@ -53,11 +76,7 @@ export function singleServer(request: PlanRequest, plan: WorkloadPlan, initializ
       ...Object.entries(server.settings!).map(([name, value]) => `--${name}=${value}`),
     ],
     environment: { CLUSTER: request.name, PGDATA: DATA_PATH },
-    livenessProbe: {
-      command: ['bash', `${FILES_PATH}/alive.sh`],
-      periodSeconds: 15,
-      timeoutSeconds: LIVENESS_TIMEOUT_SECONDS,
-    },
+    ...probes(server.readinessProbe!.command),
     termination: {
       preStop: ['bash', `${FILES_PATH}/stop.sh`],
       preStopSeconds: STOP_WAIT_SECONDS,
@@ -69,6 +88,7 @@ export function singleServer(request: PlanRequest, plan: WorkloadPlan, initializ
     filesPath: FILES_PATH,
     files: [
       script('start.sh'),
+      script('ready.sh'),
       script('alive.sh'),
       script('stop.sh'),
       {

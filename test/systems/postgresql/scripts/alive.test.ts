@@ -38,6 +38,12 @@ describe('the liveness probe', () => {
     expect(run('alive.sh', pgIsReady)).toMatchObject({ code: 0, out: '' });
   });
 
+  test('asks the program that its argument names, and not the wrapper in Perl', () => {
+    box().command('programs/direct');
+    box().runBeside(SCRIPTS, 'alive.sh', {}, [box().path('programs/direct')]);
+    expect(box().calls()).toEqual(['direct --quiet']);
+  });
+
   test('passes if nothing listens, as during a restore', async () => {
     server.kill('SIGKILL');
     await ended;
