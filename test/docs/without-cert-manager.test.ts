@@ -33,6 +33,7 @@ import {
   ValkeyCluster,
   ValkeyVersion,
 } from '../../src';
+import { PVC_RISK } from '../systems/kafka/confluent/risk';
 import { warningsOf } from '../warnings';
 
 type Program = (chart: Chart) => unknown;
@@ -109,6 +110,7 @@ const CLUSTERS: [string, string[], (chart: Chart, certificates?: Certificates) =
       new KafkaCluster(chart, 'events', {
         ...KAFKA,
         operator: ConfluentOperator.existing({ version: '3.4.0', watches: ['shop'] }),
+        acceptedRisks: [PVC_RISK],
         certificates,
       })
         .addTopic('orders', { partitions: 3 })

@@ -68,6 +68,15 @@ export const SYNTHESIS_STEPS: readonly SynthesisStep[] = [
     ],
   },
   {
+    entry: "Retained storage on Confluent's operator",
+    edits: [
+      [
+        /^([^]*)(operator: ConfluentOperator)/g,
+        "import * as risks from 'cdk8s-data';\n$1acceptedRisks: [risks.Risk.accept(risks.Rule.DATA_INTEGRITY, 'the volumes are retained').limitedTo('storage: retain')], $2",
+      ],
+    ],
+  },
+  {
     entry: "Debezium's JDBC sink",
     programs: /^docs\/kafka\/connect.md:14$/,
     edits: [["'delete.enabled': 'true',", "$& 'truncate.enabled': 'true',"]],

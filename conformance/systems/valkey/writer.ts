@@ -17,9 +17,11 @@ export class Writer {
   private lastError = 'none';
   private stopped = false;
 
+  /** `resolve` stands for DNS: after an error, it returns the present address. */
   public constructor(
-    private readonly login: Login,
+    private login: Login,
     public readonly key: string,
+    private readonly resolve = async () => login.address,
   ) {
     this.ended = this.write();
   }
@@ -36,8 +38,8 @@ export class Writer {
   }
 
   /** Waits for further acknowledgements. Throws a Broken error if they take longer. */
-  public async goesOn(seconds: number): Promise<void> {
-    const wanted = this.acknowledged.size + 100;
+  public async goesOn(seconds: number, count = 100): Promise<void> {
+    const wanted = this.acknowledged.size + count;
     for (const end = Date.now() + seconds * 1000; this.acknowledged.size < wanted; await sleep(100)) {
       if (Date.now() > end) {
         throw new Broken(`writes did not continue in ${seconds} s; last error: ${this.lastError}`);
@@ -63,6 +65,7 @@ export class Writer {
         connection?.close();
         connection = undefined;
         await sleep(100);
+        this.login = { ...this.login, address: await this.resolve().catch(() => this.login.address) };
       }
     }
     connection?.close();

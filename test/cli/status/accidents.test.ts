@@ -1,4 +1,15 @@
-import { CASSANDRA, CLOUDNATIVE_PG, clusterWith, crash, entryOf, KAFKA, POSTGRES, statusOf, VALKEY } from './programs';
+import {
+  CASSANDRA,
+  CLOUDNATIVE_PG,
+  clusterWith,
+  crash,
+  entryOf,
+  KAFKA,
+  POSTGRES,
+  setContainer,
+  statusOf,
+  VALKEY,
+} from './programs';
 import { KubeObject } from '../../../src/core/manifests/kube-object';
 import { Fields } from '../../../src/core/manifests/value';
 import { FakeCluster, hoursAgo } from '../cluster/fake-cluster';
@@ -77,6 +88,43 @@ describe('a crash', () => {
     expect(await firstLines(cluster, 'events')).toMatch(expected);
   });
 
+  function crashedMinutesAgo(cluster: FakeCluster, pod: string, minutes: number): void {
+    const terminated = { exitCode: 137, finishedAt: minutesAgo(minutes) };
+    cluster.find('Pod', pod).status.containerStatuses[0].lastState = { terminated };
+  }
+
+  test('is the cause while its server starts again', async () => {
+    const cluster = clusterWith(KAFKA);
+    setContainer(cluster.find('Pod', 'events-broker-1'), { running: {} }, { restartCount: 1 });
+    crashedMinutesAgo(cluster, 'events-broker-1', 0.5);
+    expect(await firstLines(cluster, 'events')).toMatch(/^at risk: events-broker-1 has crashed 30 s ago/);
+  });
+
+  test.each([
+    ['7 s after a restart', 2, 7, /^at risk: db-1 has restarted twice 67 s ago, .*#a-server-has-crashed$/],
+    ['long after a restart', 2, 3600, /^healthy:$/],
+    ['7 s after the first start', 1, 7, /^healthy:$/],
+  ])('may be hidden by an orderly stop %s', async (_, restartCount, runSeconds, expected) => {
+    const cluster = clusterWith(CLOUDNATIVE_PG);
+    cluster.exec = (pod) => ({ value: pod === 'db-1' ? POSTGRES_FACTS : 'role standby' });
+    const terminated = { exitCode: 0, startedAt: minutesAgo(1 + runSeconds / 60), finishedAt: minutesAgo(1) };
+    Object.assign(cluster.find('Pod', 'db-1').status.containerStatuses[0], { restartCount, lastState: { terminated } });
+    expect(await firstLines(cluster, 'db')).toMatch(expected);
+  });
+
+  test('comes before an earlier one', async () => {
+    const cluster = clusterWith(KAFKA);
+    crashedMinutesAgo(cluster, 'events-broker-0', 8);
+    crashedMinutesAgo(cluster, 'events-broker-2', 1);
+    expect(await firstLines(cluster, 'events')).toMatch(/^at risk: events-broker-2 has crashed 60 s ago/);
+  });
+
+  test('that is over comes after a fault that lasts', async () => {
+    const cluster = answering(CLOUDNATIVE_PG, 'db-1', `recovered-at ${minutesAgo(5)}\n`);
+    crash(cluster.find('Pod', 'db-3'));
+    expect(await firstLines(cluster, 'db')).toMatch(/^at risk: db-3 is crash-looping/);
+  });
+
   test.each([
     [0.1, /^at risk: db-server-0 has recovered from a crash 6 s ago/],
     [11, /^healthy: db-server-0 has recovered/],
@@ -135,6 +183,16 @@ describe('on CloudNativePG', () => {
     for (const pod of ['db-1', 'db-2', 'db-3']) crash(cluster.find('Pod', pod));
     cluster.logs['db-'] = '{"level":"info","msg":"Detected low-disk space condition"}';
     expect(await firstLines(cluster, 'db')).toMatch(`its volume is full ${step('postgresvolumefilling')}`);
+  });
+
+  test("a Database's message about a former Cluster is no cause", async () => {
+    const cluster = inPhase('Waiting for the instances to become active');
+    const { labels } = cluster.find('Cluster', 'db').metadata;
+    const status = { applied: false, message: 'cluster resource has been deleted, skipping reconciliation' };
+    cluster.objects.unshift(stored('postgresql.cnpg.io/v1/Database', 'db-orders', { metadata: { labels }, status }));
+    const { cause, problems } = await entryOf(cluster, 'db');
+    expect(problems).toContainEqual(expect.objectContaining({ subjects: ['the Database db-orders'] }));
+    expect(cause.subjects).toEqual(['the Cluster db']);
   });
 
   describe('an operator in another namespace', () => {

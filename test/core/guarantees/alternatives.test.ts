@@ -11,6 +11,7 @@ import {
   PostgresCluster,
   PostgresVersion,
 } from '../../../src';
+import { withPvcRisk } from '../../systems/kafka/confluent/risk';
 import { warningsOf } from '../../warnings';
 
 const storage = DataStorage.persistent(Size.gibibytes(10));
@@ -57,7 +58,7 @@ test('a change that the operator refuses is not offered', () => {
   const oneController = 'or:  guarantees: { servesDuringMaintenance: false }';
 
   expect(alternatives(kafka(props), 'availability/single-point')).toContain(oneController);
-  expect(alternatives(kafka({ ...props, operator }), 'availability/single-point')).toBe(
+  expect(alternatives(kafka(withPvcRisk({ ...props, operator })), 'availability/single-point')).toBe(
     "fix: remove config['default.replication.factor']",
   );
 });

@@ -2,6 +2,7 @@ import { Duration, JsonPatch, Size } from 'cdk8s';
 import { declare, synth, Totals, warnings } from './declare';
 import { ConfluentOperator, Delivery, Failure, KafkaStreamsVersion, Sink, Source, StrimziOperator } from '../../../src';
 import { expectAcceptableError } from '../../risks';
+import { PVC_RISK } from '../kafka/confluent/risk';
 
 const ONCE = { guarantees: { delivery: Delivery.EXACTLY_ONCE } };
 const ZONE = { guarantees: { survives: Failure.ZONE } };
@@ -218,7 +219,10 @@ describe('the rights of a program', () => {
     warnings(() => {
       const { objects } = synth({
         options,
-        cluster: { operator: ConfluentOperator.existing({ version: '3.4.0', watches: ['shop'] }) },
+        cluster: {
+          operator: ConfluentOperator.existing({ version: '3.4.0', watches: ['shop'] }),
+          acceptedRisks: [PVC_RISK],
+        },
       });
       jobs = JSON.stringify(objects.filter(({ kind }) => kind === 'Job'));
     });
@@ -341,6 +345,16 @@ test.each<[string, Totals, string]>([
   ],
 ])('%s is refused, unless the risk is accepted', (_, { options, props }, problem) => {
   expectAcceptableError((acceptedRisks) => synth({ options, props: { ...props, acceptedRisks } }), new RegExp(problem));
+});
+
+test('a handler may skip records into a dead letter queue, in versions that have one', () => {
+  const config = {
+    'processing.exception.handler': 'o.a.k.LogAndContinueHandler',
+    'errors.dead.letter.queue.topic.name': 'totals',
+  };
+  expect(() => synth({ props: ONCE, options: { config } })).not.toThrow();
+  const version = KafkaStreamsVersion.of('4.1.0');
+  expect(() => synth({ props: ONCE, options: { config, version } })).toThrow('drops records');
 });
 
 test('drains may evict all unready pods only if a rebalance does not make them unready', () => {
