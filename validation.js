@@ -1,2 +1,2 @@
-// The validation plugin for cdk8s.yaml: docs/commands/pull-requests.md
+// The validation plugin for cdk8s.yaml: docs/commands/survives.md#fail-a-ci-job-on-a-single-point-of-failure
 module.exports = require('./lib/cli/survives/validation');

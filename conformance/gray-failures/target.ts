@@ -44,7 +44,7 @@ export interface Exception {
   readonly after: readonly FaultName[];
   /** The name of the alert that reports it. */
   readonly alert: string;
-  /** The page and heading of its runbook, such as `docs/kafka/alerts.md#kafkabrokersfenced`. */
+  /** The page and heading of its runbook, such as `docs/runbooks/kafka.md#kafkabrokersfenced`. */
   readonly runbook: string;
 }
 

@@ -47,7 +47,7 @@ export function declare(namespace: string, variant: Variant = {}): KubeObject[] 
     ? Secret.fromSecretName(chart, 'password', PASSWORD_SECRET)
     : undefined;
   orders.grantReadWrite(addClient(chart, CLIENT), { user: db.addUser(CLIENT, { passwordSecret }) });
-  // for docs/connect.md; a program must read the names of these Secrets to get them
+  // for docs/guide.md#connect-from-a-laptop; a program must read the names of these Secrets to get them
   orders.allowRead(db.addUser('alice'));
   void db.caSecretName;
   if (!variant.withoutValkey) {

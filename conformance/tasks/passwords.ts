@@ -1,4 +1,4 @@
-// Follows docs/tasks/rotate-password.md.
+// Follows docs/tasks/credentials.md#rotate-a-password-without-downtime.
 import { ROTATE } from './commands';
 import { BOTH, OWN_SECRET, rotated, SUCCESSOR } from './programs';
 import { CLIENT, Program, PSQL, VALKEY_CLI } from './shop';

@@ -1,4 +1,4 @@
-// Follows docs/tasks/restore-table.md, with a table that has many kinds of dependent objects.
+// Follows docs/tasks/backup.md#restore-one-table, with a table that has many kinds of dependent objects.
 import { readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { TABLE } from './commands';

@@ -40,7 +40,7 @@ export const UPGRADE_CLAIMS: readonly Claim[] = [
     [],
     'one broker is upgraded from 4.3 to 4.4 while a client writes: first its binaries, then its metadata',
   ),
-  valkey('redis-7', DERIVED, [], 'the commands of docs/valkey/moving-in.md copy Redis 7.4; the keys survive a restart'),
+  valkey('redis-7', DERIVED, [], 'the commands of docs/valkey/README.md copy Redis 7.4; the keys survive a restart'),
   valkey('redis-8', DERIVED, [], 'the same for Redis 8'),
   valkey(
     'redis-dropped',

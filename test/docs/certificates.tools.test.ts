@@ -1,4 +1,4 @@
-// Runs the step of docs/certificates.md that issues new certificates, against a simulated cert-manager.
+// Runs the step of docs/tasks/credentials.md that issues new certificates, against a simulated cert-manager.
 import { execFileSync } from 'child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'fs';
 import { tmpdir } from 'os';

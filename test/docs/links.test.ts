@@ -30,7 +30,7 @@ test.each(pages.map((page) => [relative(root, page), page]))(
 );
 
 /**
- * Returns the places in the manual that a text names, such as `docs/kafka/operations.md#kafkavolumefull`. docs/src and
+ * Returns the places in the manual that a text names, such as `docs/runbooks/kafka.md#kafkavolumefull`. docs/src and
  * docs/content belong to other projects.
  */
 function placesIn(text: string): string[] {

@@ -9,7 +9,7 @@ const SECRET_KEY = 'only-for-tests';
 const XMLNS = 'xmlns="http://s3.amazonaws.com/doc/2006-03-01/"';
 const LOCK = '<Rule><DefaultRetention><Mode>COMPLIANCE</Mode><Days>90</Days></DefaultRetention></Rule>';
 
-/** The permissions of the users, as docs/buckets.md lists them. `owner` has all. */
+/** The permissions of the users, as docs/stores.md lists them. `owner` has all. */
 const READ = ['s3:ListBucket', 's3:GetObject'];
 const WRITE = [...READ, 's3:PutObject', 's3:AbortMultipartUpload'];
 const PERMISSIONS = { reader: READ, appender: WRITE, writer: [...WRITE, 's3:DeleteObject'] };
@@ -77,7 +77,7 @@ export class S3Server {
     return [...listing.matchAll(/<Version>.*?<Key>(.*?)<\/Key>/g)].map(([, key]) => key);
   }
 
-  /** Removes all delete markers, as docs/buckets.md describes it. */
+  /** Removes all delete markers, as docs/stores.md describes it. */
   public undelete(bucket: string): void {
     const listing = this.request('GET', `${bucket}?versions=`);
     for (const [, key, version] of listing.matchAll(/<DeleteMarker>.*?<Key>(.*?)<.*?<VersionId>(.*?)</g)) {

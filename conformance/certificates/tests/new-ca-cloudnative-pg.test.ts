@@ -1,4 +1,4 @@
-// The CA of PostgreSQL on CloudNativePG is replaced with the commands of docs/certificates.md, while a client writes.
+// The CA of PostgreSQL on CloudNativePG is replaced with the commands of docs/tasks/credentials.md, while a client writes.
 import { recorder } from '../../harness/record';
 import * as operated from '../../systems/postgresql/cloudnative-pg/experiments/new-ca';
 import { OperatorFixture } from '../../systems/postgresql/cloudnative-pg/fixture';

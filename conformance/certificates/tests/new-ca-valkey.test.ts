@@ -1,4 +1,4 @@
-// The CA of Valkey is replaced with the commands of docs/certificates.md, while a client writes.
+// The CA of Valkey is replaced with the commands of docs/tasks/credentials.md, while a client writes.
 import { LocalCluster } from '../../harness/cluster/cluster';
 import { recorder } from '../../harness/record';
 import * as valkey from '../../systems/valkey/new-ca';

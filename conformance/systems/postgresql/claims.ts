@@ -204,7 +204,7 @@ export const POSTGRESQL_CLAIMS: readonly Claim[] = [
     'from-bitnami',
     DERIVED,
     [],
-    "the commands of docs/postgresql/from-bitnami.md move the data and the password of a stand-in for Bitnami's chart",
+    "the commands of docs/postgresql/moving-in.md move the data and the password of a stand-in for Bitnami's chart",
   ),
   claim('bitnami-to-operator')(
     'from-bitnami',

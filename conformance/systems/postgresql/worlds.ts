@@ -48,7 +48,7 @@ export const VECTORS: PostgresDeclaration = {
   },
 };
 
-/** The program of docs/postgresql/from-bitnami.md, with a reader. */
+/** The program of docs/postgresql/moving-in.md, with a reader. */
 export const MOVED: PostgresDeclaration = {
   namespace: 'from-bitnami',
   name: 'shop',

@@ -131,7 +131,7 @@ export const VALKEY_CLAIMS: readonly Claim[] = [
     'bitnami',
     DERIVED,
     [],
-    "the commands of docs/valkey/moving-in.md copy a server with the names, user and settings of Bitnami's chart",
+    "the commands of docs/valkey/README.md copy a server with the names, user and settings of Bitnami's chart",
   ),
   proves('one-to-three', DERIVED, [], 'the cache grows from one pod to three while a client writes'),
   proves('three-to-five', SERVES, [Rule.QUORUM_ODD_VOTERS], 'it grows to five'),

@@ -1,5 +1,5 @@
 // Moves the data of a server like those of Bitnami's charts into a cluster, with the commands of
-// docs/valkey/moving-in.md.
+// docs/valkey/README.md.
 import { ApiObject, App, Chart, Duration, Size } from 'cdk8s';
 import { Cpu, Deployment, EnvValue, ImagePullPolicy, Secret, Volume } from 'cdk8s-plus-27';
 import { CLIENT, SERVERS } from './declaration';

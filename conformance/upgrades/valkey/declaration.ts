@@ -24,7 +24,7 @@ export const [REDIS_7_4, REDIS_8] = REDIS_VERSIONS.map((version): OldRelease => 
   image: redisImage(version),
 }));
 
-/** The cluster of step 1 in docs/valkey/moving-in.md. */
+/** The cluster of step 1 in docs/valkey/README.md#migrate-from-redis. */
 export const MOVE_TARGET: ValkeyDeclaration = {
   namespace: 'upgrade-redis',
   replicas: 1,

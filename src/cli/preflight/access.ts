@@ -134,7 +134,7 @@ function describePermissions(missing: readonly Permission[]): string {
 
 function permissionFix({ namespace }: Permission): string {
   return namespace === undefined
-    ? 'ask an administrator, or see docs/kubernetes-platforms.md#admin-of-one-namespace'
+    ? 'ask an administrator, or see docs/platforms.md#admin-of-one-namespace'
     : `ask for these RBAC permissions in ${namespace}`;
 }
 

@@ -96,7 +96,7 @@ export const checkVersion: PreflightCheck = ({ podSets }, { version }) => {
 };
 
 function installHint(operator: CatalogueEntry): string {
-  const step = `install ${operator.name}, or add the construct ${operator.constructName} (docs/operators/README.md)`;
+  const step = `install ${operator.name}, or add the construct ${operator.constructName} (docs/gitops.md#install-operators)`;
   if (operator === CERT_MANAGER) return `${step}, or bring your own with Certificates.secrets()`;
   return operator === PROMETHEUS_OPERATOR ? `${step}, or choose another scrape in metrics (docs/metrics.md)` : step;
 }
@@ -167,7 +167,7 @@ function operatorFindings(
     return [{ outcome: operator.minVersionReason ? 'failed' : 'warning', text, fix: `upgrade ${name}` }];
   });
   if (unwatched.length === 0) return findings;
-  const fix = `add the namespace to those of ${name} (docs/operators/README.md)`;
+  const fix = `add the namespace to those of ${name} (docs/gitops.md#install-operators)`;
   return [...findings, { outcome: 'failed', text: `${name} does not watch ${formatDistinctNames(unwatched)}`, fix }];
 }
 

@@ -31,12 +31,12 @@ const KNOWN_ERRORS: readonly LogError[] = [
     text: 'the object store refuses its key',
     nextStep: "correct the keys in the Secret of the store's secretName, and delete the pod",
   },
-  { pattern: /AccessDenied/, text: 'the object store denies access', nextStep: 'see docs/buckets.md' },
+  { pattern: /AccessDenied/, text: 'the object store denies access', nextStep: 'see docs/stores.md#permissions' },
   {
     // the answer to a HEAD request has no body, and so no error code
     pattern: /StatusCode: 403/,
     text: 'the object store refuses its key, or denies access',
-    nextStep: "correct the keys in the Secret of the store's secretName, or see docs/buckets.md",
+    nextStep: "correct the keys in the Secret of the store's secretName, or see docs/stores.md#permissions",
   },
   {
     pattern: /NoSuchBucket/,

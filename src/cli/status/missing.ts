@@ -61,7 +61,7 @@ function missingWorkloadProblems(group: ObjectGroup, view: ClusterView): StatusP
       text: `does not exist${hasPods ? ', so nothing replaces its pods' : ''}`,
       isAbsence: true,
       preventsRestart: true,
-      next: `${APPLY_AGAIN}; to finish an uninstall, see docs/tasks/uninstall.md`,
+      next: `${APPLY_AGAIN}; to finish an uninstall, see docs/tasks/maintain.md#uninstall-a-cluster`,
     };
   };
   if (!group.system && !ours.some((object) => isMainWorkload(object) || isHeadlessService(object))) {

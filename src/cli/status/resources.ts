@@ -14,7 +14,7 @@ export const CERTIFICATE = 'cert-manager.io/Certificate';
 
 /** How long a renewal may be overdue, as in the alerts for certificates. */
 const RENEWAL_GRACE_SECONDS = 2 * HOUR;
-const RENEWAL_PAGE = 'see docs/certificates.md#repair-a-failed-renewal';
+const RENEWAL_PAGE = 'see docs/runbooks/postgresql.md#postgrescertificatenotrenewed';
 
 /** A controller that runs writes a first status within seconds. */
 const FIRST_STATUS_SECONDS = MINUTE / 2;

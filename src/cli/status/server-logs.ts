@@ -45,7 +45,7 @@ export class ServerLogs {
       {
         pattern: FULL_VOLUME,
         text: 'its volume is full',
-        runbook: live?.runbooks.volume ?? 'docs/tasks/resize-volume.md',
+        runbook: live?.runbooks.volume ?? 'docs/tasks/maintain.md#resize-a-volume',
       },
       ...(live?.logSigns ?? []),
     ];

@@ -213,7 +213,7 @@ function backupFindings(
 
 function drillFindings(drill: KubeObject, view: ClusterView): Findings {
   const { lastSuccessfulTime: passed, lastScheduleTime: scheduled, active } = drill.status ?? {};
-  const next = 'see docs/drills.md#when-a-drill-passes';
+  const next = 'see docs/tasks/backup.md#test-backups-with-restore-drills';
   const problems = scheduleProblems(drill, view, next);
   const deadline = Number(at(drill, 'spec', 'jobTemplate', 'spec', 'activeDeadlineSeconds') ?? HOUR);
   const age = view.secondsSince(passed ?? createdAt(drill));

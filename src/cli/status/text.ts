@@ -137,7 +137,7 @@ function remarkLines(status: Status, { draining }: Arguments): string[] {
     lines.push(`not judged, but may hold data: ${formatShortList(unjudged.map(({ name }) => name))}`);
   }
   if (status.leftovers.length > 0) {
-    lines.push('to delete the data of leftovers, see docs/tasks/uninstall.md#delete-the-data');
+    lines.push('to delete the data of leftovers, see docs/tasks/maintain.md#delete-the-data');
   }
   return [...lines, ...unaskedLines(status)];
 }

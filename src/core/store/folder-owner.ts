@@ -2,7 +2,7 @@ import { WorkloadPlan } from '../plan';
 
 /**
  * Returns the name under which a workload records that it owns a folder of a store. Stores keep this name, so it must
- * not change: docs/buckets.md has the format.
+ * not change: docs/stores.md has the format.
  */
 export function folderOwner({
   system,

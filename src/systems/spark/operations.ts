@@ -47,7 +47,7 @@ export const BATCH_OPERATIONS: OperationPlan[] = [
     how: 'the CronJob keeps the last three successful and three failed runs; a single run stays until it is removed from the app',
     source: PAGE,
   },
-  { name: 'metrics', automation: AUTOMATIC, how: 'with the prop metrics', source: 'docs/spark/alerts.md' },
+  { name: 'metrics', automation: AUTOMATIC, how: 'with the prop metrics', source: 'docs/runbooks/spark.md' },
 ];
 
 /** The operations on a stream processor with built-in objects. */

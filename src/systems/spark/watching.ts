@@ -13,7 +13,7 @@ import { StreamRequest } from '../../workloads/stream/stream-request';
 
 /*
  * The metrics and alerts of Spark. The alerts read the driver's PrometheusServlet
- * (https://spark.apache.org/docs/latest/monitoring.html#metrics) and kube-state-metrics. docs/spark/alerts.md describes
+ * (https://spark.apache.org/docs/latest/monitoring.html#metrics) and kube-state-metrics. docs/runbooks/spark.md describes
  * what to do for each.
  */
 

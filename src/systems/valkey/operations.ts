@@ -63,13 +63,13 @@ export function operations(replicas: number): OperationPlan[] {
       name: 'larger volumes',
       automation: MANUAL,
       how: 'with storage, enlarge the PVCs and create the StatefulSet again',
-      source: 'docs/tasks/resize-volume.md',
+      source: 'docs/tasks/maintain.md#resize-a-volume',
     },
     {
       name: 'backup',
       automation: HELPER,
       how: 'with storage, a CronJob copies a snapshot into an object store, and a drill tries the restore; later writes are lost',
-      source: 'docs/valkey/backups.md',
+      source: 'docs/valkey/README.md#backups',
     },
   ];
 }

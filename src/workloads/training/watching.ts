@@ -9,7 +9,7 @@ import { AlertPlan, AlertSeverity, Audience, PanelKind, PanelPlan, WorkloadPlan 
 
 /*
  * The alerts and the dashboard of a training job. They read three gauges of the trainer, the phases of pods from
- * kube-state-metrics, and the utilization of GPUs from NVIDIA's DCGM exporter. docs/training/progress.md describes
+ * kube-state-metrics, and the utilization of GPUs from NVIDIA's DCGM exporter. docs/runbooks/training.md describes
  * them.
  */
 

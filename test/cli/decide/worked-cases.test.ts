@@ -58,7 +58,7 @@ describe('PostgreSQL', () => {
     });
   });
 
-  // docs/postgresql/cloudnative-pg.md#guarantees: the log is archived within a minute; dumps run every five minutes at
+  // docs/postgresql/cloudnative-pg.md#guarantees-and-synchronous-replication: the log is archived within a minute; dumps run every five minutes at
   // best
   test('YES: one instance that may lose two minutes of writes needs the operator, for its archive', () => {
     expect(ask('postgresql', 'survives=none recoveryPoint=2m mayInstallOperators=yes')).toMatchObject({
@@ -67,7 +67,7 @@ describe('PostgreSQL', () => {
     });
   });
 
-  // docs/postgresql/cloudnative-pg.md#backups-and-restore: a person declares the cluster that restores
+  // docs/tasks/backup.md#restore-a-backup: a person declares the cluster that restores
   test('NO: payments must be back four hours after a disaster, but the team only works office hours', () => {
     expect(ask('postgresql', 'recoveryTime=4h mayInstallOperators=yes')).toMatchObject({
       verdict: MANAGED,
@@ -113,7 +113,7 @@ describe('Kafka', () => {
     });
   });
 
-  // docs/kafka/strimzi.md#comparison-with-built-in-objects: only Strimzi enlarges volumes
+  // docs/kafka/operators.md: only Strimzi enlarges volumes
   test('YES: a cluster that grows every month gets Strimzi', () => {
     expect(ask('kafka', 'grows=yes mayInstallOperators=yes')).toMatchObject({
       verdict: ON_STRIMZI,
@@ -121,7 +121,7 @@ describe('Kafka', () => {
     });
   });
 
-  // docs/tasks/resize-volume.md
+  // docs/tasks/maintain.md#resize-a-volume
   test('YES: the same where operators are not allowed, because larger volumes can wait for a person', () => {
     expect(ask('kafka', 'grows=yes')).toMatchObject({
       verdict: BUILT_IN,
@@ -199,7 +199,7 @@ describe('Cassandra', () => {
     });
   });
 
-  // docs/cassandra/k8ssandra.md#backups-and-restore
+  // docs/cassandra/README.md#backups
   test('YES: the same team accepts both risks', () => {
     expect(
       ask('cassandra', 'mayInstallOperators=yes accept=operator/alpha-api,operator/single-maintainer'),
@@ -238,7 +238,7 @@ describe('Kafka Streams', () => {
 });
 
 describe('Spark', () => {
-  // docs/spark/README.md#run-on-a-schedule
+  // docs/spark/README.md#schedule-a-job-with-cron
   test('YES: a nightly report is a CronJob, and needs no operator', () => {
     expect(ask('spark', 'needs=schedule,autoscaling mayInstallOperators=yes')).toMatchObject({
       verdict: BUILT_IN,
@@ -255,7 +255,7 @@ describe('Spark', () => {
     });
   });
 
-  // docs/spark/streaming.md#failures
+  // docs/spark/README.md#failures
   test('NO: a stream must survive a lost zone, but has one driver and no standby, with or without the operator', () => {
     expect(ask('spark-streaming', 'mayInstallOperators=yes')).toMatchObject({
       verdict: MANAGED,

@@ -48,7 +48,7 @@ describeExamplesOn('on AKS Automatic', Platform.aks({ region: 'eastus', automati
     expect(together.map(({ metadata }) => metadata.name)).toEqual([]);
   });
 
-  // docs/kubernetes-platforms.md names the containers without a probe.
+  // docs/platforms.md names the containers without a probe.
   test('servers have a readiness or liveness probe, except those of Spark and Kafka Streams', () => {
     const unprobed = servers
       .filter(({ metadata }) => !['kafka-streams', 'spark'].includes(metadata.labels['app.kubernetes.io/name']))

@@ -34,14 +34,14 @@ describeExamplesOn('on OpenShift, with a quota', Platform.openShift({ containerL
 
   test('has only volumes that restricted-v2 allows', () => {
     for (const { owner, spec } of pods) {
-      // docs/kubernetes-platforms.md asks to check that the cluster allows the volume of a drill
+      // docs/platforms.md asks to check that the cluster allows the volume of a drill
       const allowed = ['name', ...VOLUMES, ...(owner.endsWith('-drill') ? ['ephemeral'] : [])];
       const types: string[] = (spec.volumes ?? []).flatMap(Object.keys);
       expect(types.filter((type) => !allowed.includes(type))).toEqual([]);
     }
   });
 
-  test('has only Roles that the admin of a namespace can create, except the one that docs/kubernetes-platforms.md names', () => {
+  test('has only Roles that the admin of a namespace can create, except the one that docs/platforms.md names', () => {
     const rules = manifests
       .filter(({ kind }) => kind === 'Role')
       .flatMap((role) => role.rules)

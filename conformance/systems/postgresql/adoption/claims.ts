@@ -13,7 +13,7 @@ const EXPERIMENTS = {
   'later-jobs': "with `adopt`, later Jobs take over the old owner's new tables; without it, grants still reach them",
   'administrator':
     'two databases of the administrator are adopted, and one of the superuser, whose catalogs stay closed',
-  'undo': 'the commands of docs/postgresql/adopt.md restore the owners and the access, and a second adoption works',
+  'undo': 'the commands of docs/postgresql/moving-in.md restore the owners and the access, and a second adoption works',
 };
 
 export const ADOPTION_CLAIMS: readonly Claim[] = [15, 18].flatMap((major) =>

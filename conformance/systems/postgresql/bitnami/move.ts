@@ -1,4 +1,4 @@
-// Runs the commands of docs/postgresql/from-bitnami.md against a stand-in for Bitnami's chart.
+// Runs the commands of docs/postgresql/moving-in.md against a stand-in for Bitnami's chart.
 import { mkdtempSync } from 'fs';
 import { join } from 'path';
 import { APP_PASSWORD, bitnamiRelease, RELEASE } from './release';

@@ -1,4 +1,4 @@
-// Imports into CloudNativePG, with the commands of docs/postgresql/from-bitnami.md and with failures.
+// Imports into CloudNativePG, with the commands of docs/postgresql/moving-in.md and with failures.
 import { importNamespace, survivedImport } from '../../../existing/postgresql/import';
 import { Provider } from '../../../existing/postgresql/provider';
 import { LocalCluster } from '../../../harness/cluster/cluster';

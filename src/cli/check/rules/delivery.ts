@@ -28,7 +28,7 @@ export const DELIVERY: ChangeRule = {
   proves:
     'A change of an Application, an ApplicationSet, a Kustomization or a HelmRelease whose objects are all rendered is judged by its effect on them. Another repository or revision is reported as not judged.',
   source:
-    'By definition: such an object only selects and changes the manifests that it deploys (docs/commands/delivery.md).',
+    'By definition: such an object only selects and changes the manifests that it deploys (docs/commands/check.md#check-a-gitops-repository).',
   judge: ({ before, after }, remaining, { rivals }) => {
     const [previous, next] = [asOwner(before), asOwner(after)];
     return remaining.flatMap((field) => {

@@ -17,7 +17,7 @@ export const DEPENDENCY: ChangeRule = {
   class: ChangeClass.IN_PLACE,
   proves:
     'An added, changed or removed object that existing data depends on, or that can act on it, is reported as not judged, unless the change is known to be harmless.',
-  source: 'By definition: an all-clear needs evidence (docs/commands/signs-of-data.md).',
+  source: 'By definition: an all-clear needs evidence (docs/commands/check.md#changes-that-are-not-judged).',
   judge: (change, remaining, diff) => {
     const { before, after, consequences } = change;
     if (remaining.length === 0 || consequences) return [];

@@ -9,6 +9,6 @@ export const HELD: ChangeRule = {
   proves:
     'A cluster with `holdRestarts` keeps its version, its members and its authentication, and gets no other change that its running pods would break.',
   source:
-    'By definition: a hold defers only the pods, while Services, Jobs and clients change at once (docs/tasks/restart.md).',
+    'By definition: a hold defers only the pods, while Services, Jobs and clients change at once (docs/tasks/maintain.md#hold-restarts).',
   judge: (change, remaining, diff) => judgementsWithEffect(Effect.HELD, change, remaining, diff),
 };

@@ -23,7 +23,7 @@ const ROLE_BINDING_FIELDS: ImmutableFields = {
 
 /**
  * Immutable fields without a separate rule. Sources: the validation of Kubernetes 1.28, 1.34 and 1.36, and of the
- * operators of training jobs in docs/operators/README.md.
+ * operators of training jobs in docs/gitops.md#catalogue.
  */
 const IMMUTABLE_BY_KIND: Record<string, ImmutableFields> = {
   'apps/StatefulSet': {

@@ -12,4 +12,4 @@ export function isKeysJob(object: KubeObject): boolean {
 
 /** What to do if its Secret is missing. */
 export const RESTORE_KEYS =
-  'restore it from your copy, because stored data may need its keys; see docs/generated-secrets.md';
+  'restore it from your copy, because stored data may need its keys; see docs/grants.md#restore-the-copy';

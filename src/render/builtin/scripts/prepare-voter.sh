@@ -106,7 +106,7 @@ wait_for_reports() {
   while marker_is_missing; do
     find_silent_members
     if enough_have_reported; then
-      echo 'starting a new cluster without data. If this cluster had data, its volumes were not restored: see docs/lost-cluster.md'
+      echo 'starting a new cluster without data. If this cluster had data, its volumes were not restored: see docs/tasks/lost-cluster.md'
       return
     fi
     if [ "${silent[*]}" != "$logged" ]; then

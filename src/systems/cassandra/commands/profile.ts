@@ -58,7 +58,7 @@ export const CASSANDRA_PROFILE: SystemProfile = {
         {
           id: 'operator/single-replica',
           text: 'a restarted server stays down while the operator is down (the operator has one pod)',
-          source: 'docs/cassandra/k8ssandra.md#the-operator',
+          source: 'docs/cassandra/README.md#k8ssandra-operator',
         },
       ],
     },

@@ -50,7 +50,7 @@ export const KAFKA_PROFILE: SystemProfile = {
       risks: itemsIf(answers.servesDuringMaintenance, {
         id: 'operator/add-on-needed',
         text: 'the maintenance of a machine can interrupt it without an add-on (run the Drain Cleaner too)',
-        source: 'docs/kafka/strimzi.md',
+        source: 'docs/kafka/operators.md#strimzi',
       }),
     },
     { ...operatorMechanism(CONFLUENT_PROJECT), operations: ON_CONFLUENT },

@@ -58,6 +58,6 @@ export function warnOfUnrestoredDatabase(path: string, name: string, restore?: P
     path,
     what,
     problem: `it omits the declared database ${name}. If the backup has that, it allows no connections, and the setup Job and the backup Jobs fail`,
-    change: `add '${name}' to it, or rescue the database as docs/tasks/restore.md describes, and then remove restore`,
+    change: `add '${name}' to it, or rescue the database as docs/tasks/backup.md#rescue-a-database-that-cant-be-restored describes, and then remove restore`,
   });
 }

@@ -45,7 +45,7 @@ export const POSTGRESQL_PROFILE: SystemProfile = {
     itemsIf(replicas === 2 && keepsAcknowledgedWrites, {
       id: 'size/unsupported',
       text: 'with two servers, the loss of one stops all changes (each commit waits for the only standby)',
-      source: 'docs/postgresql/cloudnative-pg.md#guarantees',
+      source: 'docs/postgresql/cloudnative-pg.md#guarantees-and-synchronous-replication',
       alsoOnVms: true,
     }),
   mechanisms: ({ survives, servesDuringMaintenance, replicas, zones, needs }) => [
@@ -68,12 +68,12 @@ export const POSTGRESQL_PROFILE: SystemProfile = {
         ...itemsIf(survives !== Failure.NONE, {
           id: 'operator/single-replica',
           text: `no server takes over from a failed one while the operator is down (run two replicas of it, ${zones > 1 ? 'in different zones' : 'on different nodes'})`,
-          source: 'docs/postgresql/cloudnative-pg.md#install-the-operator',
+          source: 'docs/postgresql/README.md#install-the-operator',
         }),
         ...itemsIf(needs.includes(SECOND_SITE), {
           id: 'site/failover',
           text: 'the loss of a site takes a person, and loses the latest changes (commit the failover and fence the lost site; writes that were not archived are lost)',
-          source: 'docs/postgresql/two-sites.md#a-failover',
+          source: 'docs/postgresql/two-sites.md#fail-over-to-the-other-site',
         }),
       ],
     },

@@ -5,7 +5,7 @@ import { AlertSeverity, WorkloadPlan } from '../../../core/plan';
 import { SERVER } from '../identity';
 
 /*
- * The alerts that read postgres_exporter and the kubelet, on built-in objects. docs/postgresql/alerts.md has their
+ * The alerts that read postgres_exporter and the kubelet, on built-in objects. docs/runbooks/postgresql.md has their
  * runbooks. The alerts of cloudnative-pg/render/alerts.ts have the same names and thresholds.
  */
 

@@ -78,7 +78,7 @@ exit_if_database_omitted() {
   fi
   query_closed_databases "format('error: the backup lacks the database %I, which ', datname) || CASE WHEN $ORIGIN IS NULL
     THEN format('allows no connections. To admit only superusers, run: ALTER DATABASE %I ALLOW_CONNECTIONS true CONNECTION LIMIT 0', datname)
-    ELSE format('was %s. Rescue it as docs/tasks/restore.md describes, or give it up with: DROP DATABASE %I', $ORIGIN, datname) END" >&2
+    ELSE format('was %s. Rescue it as docs/tasks/backup.md#rescue-a-database-that-cant-be-restored describes, or give it up with: DROP DATABASE %I', $ORIGIN, datname) END" >&2
   exit "$DATABASE_OMITTED"
 }
 

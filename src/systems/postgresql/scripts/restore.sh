@@ -108,7 +108,7 @@ abort_restore() {
   done
   echo "refused: the database $1 can't be restored from the backup $backup: the error is in ${object:-the download or the file of its dump}." \
     "To start without it, write restore: { databases: $(format_list "${others[@]:-postgres}") } in the program." \
-    'docs/tasks/restore.md describes its rescue.' >&2
+    'docs/tasks/backup.md#rescue-a-database-that-cant-be-restored describes its rescue.' >&2
   exit 1
 }
 

@@ -53,7 +53,7 @@ export const BATCH_OPERATIONS: OperationPlan[] = [
     name: 'metrics',
     automation: AUTOMATIC,
     how: 'with the prop metrics; no alert reports a missed schedule or a failed submission',
-    source: 'docs/spark/alerts.md',
+    source: 'docs/runbooks/spark.md',
   },
 ];
 
@@ -63,7 +63,7 @@ export const STREAM_OPERATIONS: OperationPlan[] = [
     name: 'lost worker',
     automation: AUTOMATIC,
     how: 'the driver creates another executor, which loads its state from the checkpoint',
-    source: 'docs/spark/streaming.md',
+    source: 'docs/spark/README.md#failures',
   },
   {
     name: 'lost leader',
@@ -83,5 +83,5 @@ export const STREAM_OPERATIONS: OperationPlan[] = [
     how: 'one commit, as for a new program; the number of state partitions stays',
     source: APPLICATION,
   },
-  { name: 'autoscaling', automation: NONE, how: 'the number of executors is fixed', source: 'docs/spark/streaming.md' },
+  { name: 'autoscaling', automation: NONE, how: 'the number of executors is fixed', source: 'docs/spark/README.md#structured-streaming' },
 ];

@@ -26,7 +26,7 @@ const FOLLOWS_TRAINER = /^(tee|echo|exit|wait|fi|done|cp|mv|rm|touch|sync|sleep)
 const LOOPBACK = /^(localhost|127\.0\.0\.1)(:|$)/;
 /** The options with which `accelerate launch` may start torchrun with other numbers than those of the job. */
 const ACCELERATE_OPTION = /--(num[-_]machines|num[-_]processes|machine[-_]rank|config[-_]file|accelerate[-_]config)\b/;
-const THROUGH_SHELL = 'pass $PET_NODE_RANK through a shell as in docs/training/launchers.md';
+const THROUGH_SHELL = 'pass $PET_NODE_RANK through a shell as in docs/training/README.md#train-on-several-nodes';
 
 /**
  * Reports a command that starts no distributed training: it has no launcher, a torchrun whose options separate the

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Keeps a folder of a store to one writer. It needs store.sh. docs/buckets.md has the format of the record.
+# Keeps a folder of a store to one writer. It needs store.sh. docs/stores.md has the format of the record.
 #
 # Guarantees:
 # - A folder without a record goes to the first writer, whatever files it has.

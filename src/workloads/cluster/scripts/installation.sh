@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Keeps a folder of backups to one installation of a program. It needs store.sh and folder-owner.sh. docs/buckets.md has the format of the records.
+# Keeps a folder of backups to one installation of a program. It needs store.sh and folder-owner.sh. docs/stores.md has the format of the records.
 #
 # Guarantees:
 # - The same program in another Kubernetes cluster is another owner, because that cluster has another root CA.

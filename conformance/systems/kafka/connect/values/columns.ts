@@ -1,4 +1,4 @@
-// Columns of PostgreSQL's usual types, with the JSON that docs/kafka/capture.md promises for their values.
+// Columns of PostgreSQL's usual types, with the JSON that docs/kafka/connect.md#data-types promises for their values.
 import { createHash } from 'crypto';
 
 export interface Sample {

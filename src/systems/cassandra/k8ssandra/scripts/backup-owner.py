@@ -1,4 +1,4 @@
-# Keeps the backups of a cluster to one installation. Python loads this file as the module sitecustomize into Medusa's server. docs/buckets.md has the format of the record.
+# Keeps the backups of a cluster to one installation. Python loads this file as the module sitecustomize into Medusa's server. docs/stores.md has the format of the record.
 #
 # Medusa finds the backups of a member by the name of its pod, so clusters with one name would purge each other's backups in a shared folder.
 #

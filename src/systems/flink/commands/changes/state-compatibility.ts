@@ -134,7 +134,7 @@ const PLAN_SETTING_REMEDY =
 const DEDUPLICATION_REMEDY =
   "this setting adds an operator that counts each row of a capture once, so the job can't restore its state, and never starts. " +
   `To keep the state, write config: { '${DEDUPLICATION_KEY}': 'false' } and accept its risk. ` +
-  'To count again, follow docs/flink/programs.md#count-a-capture-again';
+  'To count again, follow docs/flink/README.md#count-a-capture-again';
 
 /**
  * Reports a rescale from or to the fixed parallelism of some operators, which is 1 for those of a file sink. Flink

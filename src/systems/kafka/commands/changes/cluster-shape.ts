@@ -74,6 +74,6 @@ export function issuerChanges({ issuer: was }: DeclaredSystem, { issuer: is }: D
   if (was === is || is === undefined) return [];
   const remedy =
     'if the new certificates have another root, the next member that restarts is cut off from the others: ' +
-    'keep the issuer, and replace its CA as docs/certificates.md#replace-the-ca describes. If the root stays, let this rule through';
+    'keep the issuer, and replace its CA as docs/tasks/credentials.md#replace-the-ca describes. If the root stays, let this rule through';
   return [{ path: ['certificates'], was, is, effect: Effect.CLIENTS_BROKEN, remedy }];
 }

@@ -118,7 +118,7 @@ function upgradeChanges(change: SpecChange): Consequence[] {
         Effect.RESTARTED,
         'image.application',
         `the controllers must be upgraded first: annotate this resource with ${GROUP}/block-reconcile=true ` +
-          'until they run the new image, and raise the metadata version after the brokers (docs/kafka/confluent.md#upgrade)',
+          'until they run the new image, and raise the metadata version after the brokers (docs/kafka/operators.md#restart-or-upgrade-on-confluent)',
       )
     : [];
 }

@@ -1,5 +1,5 @@
 # Keeps the folder of a WAL archive to one cluster. Python loads this file as the module sitecustomize into each program of Barman in the plugin's sidecar.
-# docs/buckets.md has the format of the record.
+# docs/stores.md has the format of the record.
 #
 # The plugin itself only checks that a new cluster has an empty archive. It applies the retention policy even if that check has failed, and it skips the
 # check for a running cluster that gets a store: internal/cnpgi/instance/retention.go, and reconcileCheckWalArchiveFile of the operator.
