@@ -8,7 +8,8 @@ export const DRILL: ChangeRule = {
   id: 'change/drill',
   class: ChangeClass.IN_PLACE,
   proves: 'A suspended or removed restore drill changes no backup, but the backups are then not tested.',
-  source: 'By definition of a drill: the regular trial restore of the newest backup (docs/tasks/backup.md#test-backups-with-restore-drills).',
+  source:
+    'By definition of a drill: the regular trial restore of the newest backup (docs/tasks/backup.md#test-backups-with-restore-drills).',
   judge: ({ before, after }, remaining) => {
     if (!before || !isLibraryObject(before) || !DRILL_CRON_JOB.matches(before)) return [];
     const remedy = 'the backups are no longer tested, so one that cannot be restored goes unnoticed';

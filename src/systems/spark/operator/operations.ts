@@ -83,5 +83,10 @@ export const STREAM_OPERATIONS: OperationPlan[] = [
     how: 'one commit, as for a new program; the number of state partitions stays',
     source: APPLICATION,
   },
-  { name: 'autoscaling', automation: NONE, how: 'the number of executors is fixed', source: 'docs/spark/README.md#structured-streaming' },
+  {
+    name: 'autoscaling',
+    automation: NONE,
+    how: 'the number of executors is fixed',
+    source: 'docs/spark/README.md#structured-streaming',
+  },
 ];
