@@ -2,6 +2,8 @@ import { existsSync, readdirSync, readFileSync } from 'fs';
 import { dirname, join, relative } from 'path';
 import { fragments, withoutCode } from './fragments';
 import { pagesIn, root } from './pages';
+import { Metrics } from '../../src';
+import { allAlerts } from '../workloads/properties/all-alerts';
 
 const pages = [
   ...['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', 'ARCHITECTURE.md', 'DESIGN.md', 'SECURITY.md'].map((file) =>
@@ -46,14 +48,40 @@ function isMissing(place: string): boolean {
   return !existsSync(join(root, file)) || (fragment !== undefined && !fragments(join(root, file)).has(fragment));
 }
 
-const sources = readdirSync(join(root, 'src'), { recursive: true, encoding: 'utf8' }).filter((file) =>
-  /\.(ts|sh|py)$/.test(file),
-);
-const namedBySources = [...new Set(sources.flatMap((file) => placesIn(readFileSync(join(root, 'src', file), 'utf8'))))];
+/** Returns source code with its constants for pages written out, so that `${PAGE}#backups` is a whole address. */
+function withPagesWrittenOut(source: string): string {
+  const expanded = source.replace(/manualPageUrl\('([^']+)'\)/g, "'docs/$1'");
+  const pageOf = new Map(
+    [...expanded.matchAll(/const (\w+) = '(docs\/[^']+)'/g)].map(([, name, page]) => [name, page]),
+  );
+  return expanded.replace(/\$\{(\w+)\}(?=#)/g, (variable, name) => pageOf.get(name) ?? variable);
+}
+
+function placesInFolder(folder: string): string[] {
+  const places = readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
+    .filter((file) => /\.(ts|sh|py|java|go|yaml)$/.test(file) && !file.includes('node_modules'))
+    .flatMap((file) => placesIn(withPagesWrittenOut(readFileSync(join(root, folder, file), 'utf8'))));
+  return [...new Set(places)];
+}
 
 test('each page and heading that a docstring, an error or a script names exists', () => {
-  expect(namedBySources.length).toBeGreaterThan(40);
-  expect(namedBySources.filter(isMissing)).toEqual([]);
+  const places = placesInFolder('src');
+  expect(places.length).toBeGreaterThan(100);
+  expect(places.filter(isMissing)).toEqual([]);
+});
+
+test.each(['conformance', 'examples'])('each page and heading that the code in %s names exists', (folder) => {
+  expect(placesInFolder(folder).filter(isMissing)).toEqual([]);
+});
+
+test('each alert links to an existing heading with its name', () => {
+  const alerts = allAlerts(Metrics.ofSystem());
+  expect(alerts.length).toBeGreaterThan(100);
+  const misdirected = alerts.filter(({ alert, annotations }) => {
+    const [place = ''] = placesIn(annotations.runbook_url);
+    return !place.endsWith(`#${alert.toLowerCase()}`) || isMissing(place);
+  });
+  expect(misdirected.map(({ alert, annotations }) => `${alert}: ${annotations.runbook_url}`)).toEqual([]);
 });
 
 test('the index of the manual links to each page', () => {
