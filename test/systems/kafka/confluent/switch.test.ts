@@ -1,5 +1,3 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { CONFLUENT, declare, variablesOf } from './declare';
 import { KafkaClusterProps } from '../../../../src';
 import { PlannedWorkload } from '../../../../src/render/planned-workload';

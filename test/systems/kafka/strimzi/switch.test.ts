@@ -1,5 +1,3 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { declare } from './declare';
 import { KafkaAuthentication, KafkaClusterProps } from '../../../../src';
 import { PlannedWorkload } from '../../../../src/render/planned-workload';
