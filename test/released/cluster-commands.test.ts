@@ -24,9 +24,17 @@ function loadCluster(name: string): FakeCluster {
   return cluster;
 }
 
+/** The advice names pages of the manual, which have moved since that release. */
+function withMovedPages(json: string): string {
+  return json
+    .replaceAll('docs/kafka/operations.md', 'docs/runbooks/kafka.md')
+    .replaceAll('docs/operators/README.md', 'docs/gitops.md#install-operators');
+}
+
 function expectReleasedJson(answer: CommandResult, name: string, exitCode: number): void {
   expect(answer).toMatchObject({ exitCode, err: '' });
-  expect(JSON.parse(answer.out)).toMatchObject(JSON.parse(readFileSync(releasedPath(RELEASE, `${name}.json`), 'utf8')));
+  const released = readFileSync(releasedPath(RELEASE, `${name}.json`), 'utf8');
+  expect(JSON.parse(answer.out)).toMatchObject(JSON.parse(withMovedPages(released)));
 }
 
 describe(`the JSON of ${RELEASE} keeps its fields and values`, () => {
