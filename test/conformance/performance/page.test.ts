@@ -41,6 +41,7 @@ test('each measurement has a row with the columns of its table', () => {
     ]),
   );
   const tables = performancePage(proof)
+    .trimEnd()
     .split('\n\n')
     .map((block) => block.split('\n'))
     .filter(([header]) => header.endsWith('| load |'));
