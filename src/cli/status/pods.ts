@@ -23,6 +23,8 @@ import { selectableZones, zonesOfNodes } from '../model/read/zones';
 
 /** The time for which a crash counts as recent. The longest pause of the kubelet between two starts is five minutes. */
 const RECENT_CRASH_SECONDS = 6 * MINUTE;
+/** The API server's answer to a kubelet in the moment after a pod was scheduled. The kubelet tries again. */
+const NOT_YET_AUTHORIZED = /no relationship found between node/;
 
 /** The time within which the kubelet notices a new Secret. */
 const MOUNT_RETRY_SECONDS = 3 * MINUTE;
@@ -215,7 +217,7 @@ function creationCause(pod: KubeObject, view: ClusterView): Cause {
   const warning = hasVolumes
     ? undefined
     : view.findLatestWarning(pod, 'FailedMount', 'FailedAttachVolume', 'FailedCreatePodSandBox');
-  if (warning === undefined) return { text: 'is starting', isStarting: true };
+  if (warning === undefined || NOT_YET_AUTHORIZED.test(warning)) return { text: 'is starting', isStarting: true };
   return findSecretCause(pod, warning, view) ?? { text: `can't start: ${warning}` };
 }
 

@@ -65,6 +65,14 @@ test.each<[string, Change]>([
     'db-server-0 is Pending: 0/3 nodes are available: 3 Insufficient memory\n      -> add nodes',
     (_, server) => unschedule(server, '0/3 nodes are available: 3 Insufficient memory. preemption: not helpful'),
   ],
+  [
+    'db-server-0 is starting',
+    (cluster, server) => {
+      setContainer(server, { waiting: { reason: 'ContainerCreating' } });
+      const message = "failed to fetch PVC from API server: no relationship found between node 'a' and this object";
+      cluster.objects.push(warning(server, 'FailedMount', message));
+    },
+  ],
   ['Certificate that has no status, so cert-manager does not run', waitForCertificate],
   [
     'Certificate that names the Issuer db-ca, which does not exist',
