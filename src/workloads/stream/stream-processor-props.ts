@@ -56,7 +56,7 @@ export interface StreamProcessorProps {
   readonly writes?: ISink[];
   /**
    * The guarantees of the processor. The library derives settings from them and checks them at synthesis.
-   * @default - survives the loss of a node; delivers at least once with `state`, and has no delivery guarantee without it
+   * @default - survives a lost node; delivers at least once with `state`, and has no delivery guarantee without it
    */
   readonly guarantees?: StreamGuarantees;
   /**
