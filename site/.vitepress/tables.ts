@@ -10,7 +10,8 @@ export function prepareTables(md: MarkdownRenderer): void {
     const render = md.renderer.rules[type]!;
     md.renderer.rules[type] = (tokens, index, ...others) => {
       const html = render(tokens, index, ...others);
-      return tokens[index].meta?.isInCell ? withLineBreaks(html) : html;
+      const columnCount: number | undefined = tokens[index].meta?.columnCount;
+      return columnCount === undefined ? html : withLineBreaks(html, columnCount);
     };
   }
 }
@@ -30,7 +31,7 @@ function markCells(tokens: Token[]): void {
 
     if (column === 0 && isTableOfProps(columns)) tokens[index - 1].attrSet('id', slug(`${heading} ${textOf(content)}`));
     token.attrSet('data-column', columns[column++]);
-    for (const part of content.children!) part.meta = { ...part.meta, isInCell: true };
+    for (const part of content.children!) part.meta = { ...part.meta, columnCount: columns.length };
   }
 }
 
@@ -48,12 +49,16 @@ function textOf(inline: Token): string {
 
 /** A word that would widen its column too much, such as a URL or the path of a field. */
 const LONG_WORD = /[^\s<>]{19,}/g;
+/** The same in a table with many columns. */
+const MEDIUM_WORD = /[^\s<>]{12,}/g;
+const MANY_COLUMNS = 7;
 /** The parts of such a word: each ends with punctuation, before a capital letter, or after 20 characters. */
 const PART = /\w[./,:=_(#]+(?=.)|[a-z](?=[A-Z][a-z])|[a-z\d]{20}(?=[a-z\d])/g;
 
 /** Permits line breaks in long words. CSS could only permit them in all words, which would squeeze narrow columns. */
-function withLineBreaks(html: string): string {
-  return html.replace(LONG_WORD, (word) => word.replace(PART, '$&<wbr>'));
+function withLineBreaks(html: string, columnCount: number): string {
+  const tooLong = columnCount < MANY_COLUMNS ? LONG_WORD : MEDIUM_WORD;
+  return html.replace(tooLong, (word) => word.replace(PART, '$&<wbr>'));
 }
 
 const PROP_ROW = /<tr id="([^"]+)">\s*<td[^>]*>(.*?)<\/td>([^]*?)<\/tr>/g;
