@@ -89,7 +89,7 @@ function deletePod({ cluster, namespace, member }: Scene): Promise<void> {
 }
 
 /** Runs the command in the next step of the first problem. */
-function runNextStep({ cluster }: Scene, { firstProblem }: Reported): Promise<void> {
+export function runNextStep({ cluster }: Scene, { firstProblem }: Reported): Promise<void> {
   return runCommands(cluster, /run (kubectl .*)$/.exec(firstProblem)![1]);
 }
 

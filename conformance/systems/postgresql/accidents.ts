@@ -1,4 +1,5 @@
 // The single instance of PostgreSQL in the suite `status-accidents-postgresql`.
+import { CLOSURES } from './closures';
 import { allConnectionsUsed, FEW_CONNECTIONS } from './connections';
 import { postgresTarget } from './gray-failures';
 import {
@@ -31,6 +32,7 @@ export const POSTGRESQL_ACCIDENTS: AccidentTarget = {
   noticeSeconds: 10,
   accidents: {
     ...VOLUMES,
+    ...CLOSURES,
     'full-volume': { ...VOLUMES['full-volume'], logged: /its volume is full/ },
     'crash': CRASH,
     'backend-crash': BACKEND_CRASH,

@@ -2,8 +2,8 @@
  * Reads the objects for `status`. The number of requests does not depend on the number of objects.
  */
 
+import { findManagingOperator } from './operators';
 import { UnreadResource } from './report';
-import { isUnreadyResource } from './resources';
 import { NORMAL_SCALE_UP_REASONS } from './scale-up';
 import { ClusterView } from './view';
 import { OPERATORS } from '../../catalogue/systems';
@@ -110,8 +110,8 @@ export async function readClusterView(
   if (readObjects().some(isLibraryObject)) results.push(...(await list(SUPPORTING_RESOURCES)));
   const objects = readObjects();
   const scaleUpEvents = objects.some(isUnscheduledPod) ? await listScaleUpEvents(kubectl, namespace) : [];
-  const mayLackOperator = objects.some((object) => isLibraryObject(object) && isUnreadyResource(object));
-  const allDeployments = mayLackOperator ? valueOrUndefined(await listObjects(kubectl, lists.DEPLOYMENTS)) : [];
+  const needsOperator = objects.some(findManagingOperator);
+  const allDeployments = needsOperator ? valueOrUndefined(await listObjects(kubectl, lists.DEPLOYMENTS)) : [];
   const unread = results.flatMap(({ resource, answer }): UnreadResource[] => {
     if ('value' in answer) return [];
     const isNeeded =

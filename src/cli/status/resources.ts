@@ -79,7 +79,7 @@ export function runsToCompletion({ kind }: KubeObject): boolean {
 }
 
 /** Whether a custom resource is not ready. Backups and certificates have their own findings. */
-export function isUnreadyResource(resource: KubeObject): boolean {
+function isUnreadyResource(resource: KubeObject): boolean {
   return (resourceHealth(resource) ?? 'ready') !== 'ready' && !['Backup', 'Certificate'].includes(resource.kind);
 }
 

@@ -4,6 +4,7 @@
 
 import { crashedContainerProblems, killedContainerProblems } from './crashes';
 import { missingObjectProblems } from './missing';
+import { stopAnnotationProblems, stoppedOperatorProblems } from './operators';
 import { Forecast, Loss } from './outlook';
 import { pendingRestartFindings } from './pending-restart';
 import { diagnosePod, claimsOfPod, objectProblem } from './pods';
@@ -54,7 +55,11 @@ export function findMembers(system: System, view: ClusterView): RunningPod[] | u
 
 /** Returns the findings that all entries of this library have: their Jobs, custom resources and certificates. */
 export function commonFindings({ objects }: ObjectGroup, view: ClusterView, live?: LiveDefinition): Findings {
-  const resources = { summary: [], problems: objects.flatMap((object) => resourceProblems(object, view)) };
+  const problems = [
+    ...stoppedOperatorProblems(objects, view),
+    ...objects.flatMap((object) => [...stopAnnotationProblems(object, view, live), ...resourceProblems(object, view)]),
+  ];
+  const resources = { summary: [], problems };
   return mergeFindings(setupFindings(objects, view, live?.runbooks), resources, certificateFindings(objects, view));
 }
 

@@ -24,7 +24,7 @@ export interface Listing {
   readonly unread: readonly UnreadResource[];
   /** Whether the resources of all operators in the cluster were listed, apart from those of cert-manager. */
   readonly hasReadOperators: boolean;
-  /** The Deployments of all namespaces, if an operator may be at fault and they can be listed. */
+  /** The Deployments of all namespaces, if a construct has an operator and they can be listed. */
   readonly allDeployments: readonly KubeObject[];
 }
 

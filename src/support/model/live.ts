@@ -88,6 +88,14 @@ export interface NeededObject {
   readonly effect: string;
 }
 
+/** An annotation with which a person stops a part of an operator's work. An apply does not remove it. */
+export interface StopAnnotation {
+  readonly name: string;
+  readonly value: RegExp;
+  /** A clause that says what happens meanwhile. */
+  readonly effect: string;
+}
+
 export interface BackupRun {
   readonly name: string;
   /** When it began, in the format of Kubernetes. */
@@ -120,6 +128,7 @@ export interface LiveDefinition {
   };
   /** The runbooks for a full volume, a failed setup Job and a missing backup. */
   readonly runbooks: { readonly volume: string; readonly job: string; readonly backup?: string };
+  readonly stopAnnotations?: readonly StopAnnotation[];
   /** Returns the other resources that the resource of an operator needs. */
   needs?(resource: KubeObject, inventory: Inventory): NeededObject[];
   /** Returns the members whose restart the operator has left to a person, if the object is its resource. */

@@ -151,6 +151,7 @@ interface PoolOptions {
   readonly restartsIndependently?: boolean;
   readonly budget?: DisruptionBudget;
   readonly demand: PodDemand;
+  readonly memberNames?: readonly string[];
 }
 
 /** Returns a pool of pods that an operator creates. */
@@ -168,6 +169,7 @@ export function operatorPool(options: PoolOptions): Pool {
     restartsIndependently,
     budget,
     demand,
+    memberNames,
   } = options;
   const { source } = scheduling;
   return {
@@ -186,6 +188,7 @@ export function operatorPool(options: PoolOptions): Pool {
     },
     budgets: budget ? [budget] : [],
     demand,
+    memberNames,
   };
 }
 

@@ -81,6 +81,8 @@ export interface Pool extends PodSet {
    * The requests of a pod that an operator creates. Undefined if the source is a workload, which has its own template.
    */
   readonly demand?: PodDemand;
+  /** The names of the members in the status of an operator's resource, also of those without a pod. */
+  readonly memberNames?: readonly string[];
 }
 
 export interface MemberPod {

@@ -72,6 +72,16 @@ describe('a volume', () => {
   });
 });
 
+test.each([
+  ['ALTER DATABASE orders RESET default_transaction_read_only', 'run ALTER DATABASE orders RESET'],
+  [null, 'remove default_transaction_read_only from config'],
+])('a read-only database is at risk, with the statement %s', async (statement, step) => {
+  const facts = `closed ${JSON.stringify({ subject: 'the database orders', refuses: 'writes', statement })}\n`;
+  expect(await firstLines(answering(POSTGRES, 'db-server-0', facts), 'db')).toContain(
+    `at risk: db-server-0 refuses the writes of the database orders -> unless that is intended, ${step}`,
+  );
+});
+
 describe('a crash', () => {
   test.each([
     ['a minute ago', 137, 1, 60, /^at risk: events-broker-1 has crashed 60 s ago .*137\) -> .* -c broker --previous$/],
@@ -158,6 +168,12 @@ describe('a Ready server that may not be asked has logged', () => {
 describe('on CloudNativePG', () => {
   const step = (anchor: string) => `-> see docs/runbooks/postgresql.md#${anchor}`;
 
+  function operator(namespace: string, replicas: number, availableReplicas: number): KubeObject {
+    const spec = { replicas, template: { metadata: { labels: { 'app.kubernetes.io/name': 'cloudnative-pg' } } } };
+    const fields: Fields = { metadata: { namespace }, spec, status: { availableReplicas } };
+    return stored('apps/v1/Deployment', 'cnpg-controller-manager', fields);
+  }
+
   function inPhase(phase: string): FakeCluster {
     const cluster = clusterWith(CLOUDNATIVE_PG);
     Object.assign(cluster.find('Cluster', 'db').status, { phase, ...condition('Ready', 'False') });
@@ -195,13 +211,50 @@ describe('on CloudNativePG', () => {
     expect(cause.subjects).toEqual(['the Cluster db']);
   });
 
+  test.each([
+    ['runs', 2, 1, /^healthy:$/],
+    ['is scaled to 0', 0, 0, /^at risk: the operator cnpg-system\/\S+ does not run.* -> .*scale .* --replicas=1$/],
+    ['has no available pod', 2, 0, /^at risk: the operator .* -> .* status -n cnpg-system$/],
+  ])('the Cluster is Ready, and its operator %s', async (_, replicas, available, expected) => {
+    const cluster = clusterWith(CLOUDNATIVE_PG);
+    cluster.objects.push(operator('cnpg-system', replicas, available));
+    expect(await firstLines(cluster, 'db')).toMatch(expected);
+  });
+
+  test('a stopped operator is the first cause of a missing primary, which keeps its name', async () => {
+    const cluster = clusterWith(CLOUDNATIVE_PG);
+    cluster.find('Cluster', 'db').status.instanceNames = ['db-1', 'db-2', 'db-3'];
+    cluster.objects.push(operator('cnpg-system', 0, 0));
+    cluster.remove('Pod', 'db-1');
+    cluster.exec = () => ({ value: 'role standby' });
+    expect(await firstLines(cluster, 'db')).toMatch(/^down: the operator /);
+    expect(await statusOf(cluster, 'db')).toContain('db-1 has no pod');
+  });
+
+  test.each([
+    ['cnpg.io/fencedInstances', '["db-2"]', true],
+    ['cnpg.io/fencedInstances', '[]', false],
+    ['cnpg.io/hibernation', 'on', true],
+    ['cnpg.io/hibernation', 'off', false],
+    ['cnpg.io/reconciliationLoop', 'disabled', true],
+  ])('the annotation %s=%s', async (name, value, stops) => {
+    const cluster = clusterWith(CLOUDNATIVE_PG);
+    cluster.find('Cluster', 'db').metadata.annotations[name] = value;
+    const removal = new RegExp(`^at risk: the Cluster db has .* annotate .* cluster.postgresql.cnpg.io/db ${name}-$`);
+    expect(await firstLines(cluster, 'db')).toMatch(stops ? removal : /^healthy:$/);
+  });
+
+  test('a standby without its files is the cause, and not the wait of its Cluster', async () => {
+    const cluster = inPhase('Waiting for the instances to become active');
+    setContainer(cluster.find('Pod', 'db-3'), { running: {} });
+    cluster.logs['db-3'] = '{"error":"open /var/lib/postgresql/data/pgdata/PG_VERSION: no such file or directory"}';
+    expect(await firstLines(cluster, 'db')).toMatch(/^at risk: db-3 .* has lost the data -> .*#replace-a-lost-disk$/);
+  });
+
   describe('an operator in another namespace', () => {
     function unreached(): FakeCluster {
       const cluster = inPhase('Instance Status Extraction Error: HTTP communication issue');
-      const spec: Fields = { template: { metadata: { labels: { 'app.kubernetes.io/name': 'cloudnative-pg' } } } };
-      cluster.objects.push(
-        stored('apps/v1/Deployment', 'cnpg-controller-manager', { metadata: { namespace: 'dba' }, spec }),
-      );
+      cluster.objects.push(operator('dba', 1, 1));
       for (const pod of ['db-2', 'db-3']) cluster.remove('Pod', pod);
       return cluster;
     }

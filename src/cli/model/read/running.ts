@@ -120,9 +120,11 @@ function firstOrdinal({ source }: Pool): number {
   return Number(at(source, 'spec', 'ordinals', 'start') ?? 0);
 }
 
-function missingPodName(pool: Pool, ordinal: number): string {
+/** `pods`: those that the pool has. In a pool that is no StatefulSet, they are its first members. */
+function missingPodName(pool: Pool, ordinal: number, pods: readonly KubeObject[]): string {
   if (pool.source.kind === 'StatefulSet') return `${pool.name}-${firstOrdinal(pool) + ordinal}`;
-  return `${pool.role} ${ordinal + 1} of ${pool.name}`;
+  const absent = pool.memberNames?.filter((name) => !pods.some((pod) => objectNameOf(pod).name === name));
+  return absent?.[ordinal - pods.length] ?? `${pool.role} ${ordinal + 1} of ${pool.name}`;
 }
 
 /**
@@ -159,7 +161,7 @@ export function runningPods(
   const zoneLabel = readDeclaredGuarantees(objects).zoneLabel ?? ZONE_LABEL;
   return [...podsByPool].flatMap(([pool, pods]) =>
     assignPodsToMembers(pool, pods, inventory).map((object, ordinal): RunningPod => {
-      if (!object) return { name: missingPodName(pool, ordinal), pool, ordinal, isReady: false };
+      if (!object) return { name: missingPodName(pool, ordinal, pods), pool, ordinal, isReady: false };
       const node = scalarText(at(object, 'spec', 'nodeName'));
       const zone = node === undefined ? undefined : zoneOf(object, zoneLabel, inventory);
       const ready = node !== undefined && isPodReady(object, inventory);

@@ -1,4 +1,5 @@
 import { join } from 'path';
+import { closureFaults } from './closed';
 import { lockFaults } from './locks';
 import { formatCount } from '../../../core/guarantees/words';
 import { scriptReader } from '../../../core/script/script-folder';
@@ -17,7 +18,7 @@ import {
 
 export const readScript = scriptReader(join(__dirname, 'scripts'));
 
-const ALERTS_PAGE = 'docs/runbooks/postgresql.md';
+export const ALERTS_PAGE = 'docs/runbooks/postgresql.md';
 
 export function instanceHealthCheck(member: RunningPod): HealthCheck {
   return { candidates: [member], script: healthCheckScript(readScript('health.sh')), timeoutSeconds: 70 };
@@ -26,30 +27,22 @@ export function instanceHealthCheck(member: RunningPod): HealthCheck {
 /** The server's refusals of a client for which it has no connection. */
 const NO_CONNECTION = /too many clients already|remaining connection slots are reserved/;
 
-/** `alertsPage` has the runbooks of a backend's alerts. */
-export function instanceLogSigns(alertsPage: string): LogSign[] {
-  return [
-    { pattern: NO_CONNECTION, text: 'all connections are used', runbook: `${alertsPage}#postgresconnectionsnearlimit` },
-    {
-      pattern: /all server processes terminated; reinitializing/,
-      text: 'it has crashed',
-      runbook: 'docs/troubleshooting.md#a-server-has-crashed',
-    },
-  ];
-}
+export const INSTANCE_LOG_SIGNS: readonly LogSign[] = [
+  { pattern: NO_CONNECTION, text: 'all connections are used', runbook: `${ALERTS_PAGE}#postgresconnectionsnearlimit` },
+  {
+    pattern: /all server processes terminated; reinitializing/,
+    text: 'it has crashed',
+    runbook: 'docs/troubleshooting.md#a-server-has-crashed',
+  },
+];
 
 /** Returns the faults of one instance. Those of the primary block writes. */
-export function instanceFaults(
-  output: CheckOutput,
-  isPrimary: boolean,
-  alertsPage: string,
-  noAnswerPage: string,
-): Fault[] {
+export function instanceFaults(output: CheckOutput, isPrimary: boolean, noAnswerPage: string): Fault[] {
   const baseFault = { member: output.member.name, effect: isPrimary ? 'blocked' : 'impaired' } as const;
   const volume = findVolumeFault(output);
   if (volume) {
     const alert = output.facts.has('stalled-seconds') ? 'postgresdiskstalled' : 'postgresvolumefilling';
-    return [{ ...baseFault, text: volume, runbook: `${alertsPage}#${alert}` }];
+    return [{ ...baseFault, text: volume, runbook: `${ALERTS_PAGE}#${alert}` }];
   }
   // these commits may also use up the connections
   const waiting = Number(findFact(output, 'waiting-commits'));
@@ -59,7 +52,7 @@ export function instanceFaults(
   }
   const error = findFact(output, 'silent') ?? '';
   if (Number(findFact(output, 'free-connections')) <= 0 || NO_CONNECTION.test(error)) {
-    const runbook = `${alertsPage}#postgresconnectionsnearlimit`;
+    const runbook = `${ALERTS_PAGE}#postgresconnectionsnearlimit`;
     return [
       { ...baseFault, effect: 'warning', text: 'refuses new clients, because all connections are used', runbook },
       ...lockFaults(output),
@@ -68,7 +61,7 @@ export function instanceFaults(
   if (!output.facts.has('role')) {
     return [{ ...baseFault, text: `answers no query${error && `: ${error}`}`, runbook: noAnswerPage }];
   }
-  return lockFaults(output);
+  return [...(isPrimary ? closureFaults(output) : []), ...lockFaults(output)];
 }
 
 /** One instance on built-in objects. */
@@ -76,11 +69,9 @@ export const POSTGRESQL_LIVE: LiveDefinition = {
   deepHealth: {
     checks: (ready) => ready.map(instanceHealthCheck),
     faults: ({ outputs }) =>
-      outputs.flatMap((output) =>
-        instanceFaults(output, true, ALERTS_PAGE, 'docs/postgresql/README.md#when-the-server-hangs'),
-      ),
+      outputs.flatMap((output) => instanceFaults(output, true, 'docs/postgresql/README.md#when-the-server-hangs')),
   },
-  logSigns: instanceLogSigns(ALERTS_PAGE),
+  logSigns: INSTANCE_LOG_SIGNS,
   clientArguments: ([server]) => execArguments(server, 'psql'),
   runbooks: {
     volume: `${ALERTS_PAGE}#postgresvolumefilling`,

@@ -70,8 +70,9 @@ function writeFaults({ outputs, isComplete }: CheckResults): Fault[] {
     ];
   }
   const [primary] = primaries;
-  const text = `refuses writes: ${findWriteRefusal(primary)}`;
-  return [{ effect: 'blocked', member: primary.member.name, text, runbook: `${ALERTS_PAGE}#valkeywritesrefused` }];
+  const { text, alert } = findWriteRefusal(primary)!;
+  const runbook = `${ALERTS_PAGE}#${alert}`;
+  return [{ effect: 'blocked', member: primary.member.name, text: `refuses writes: ${text}`, runbook }];
 }
 
 function isServerFull({ facts }: CheckOutput): boolean {
@@ -82,13 +83,16 @@ function lacksReplicas(primary: CheckOutput): boolean {
   return Number(findFact(primary, 'min_slaves_good_slaves')) < Number(findFact(primary, 'required-replicas'));
 }
 
-function findWriteRefusal(primary: CheckOutput): string | undefined {
+function findWriteRefusal(primary: CheckOutput): { text: string; alert: string } | undefined {
   const number = (key: string) => Number(findFact(primary, key));
-  if (findFact(primary, 'aof_last_write_status') === 'err') return "it can't write to its volume";
-  if (lacksReplicas(primary)) return 'too few replicas follow it';
+  if (findFact(primary, 'aof_last_write_status') === 'err')
+    return { text: "it can't write to its volume", alert: 'valkeyvolumefilling' };
+  if (lacksReplicas(primary)) return { text: 'too few replicas follow it', alert: 'valkeyreplicamissing' };
   // a refused command frees its buffers, so the usage stays just below the limit
   const isFull = number('maxmemory') > 0 && number('used_memory') >= 0.99 * number('maxmemory');
-  return isFull && findFact(primary, 'maxmemory_policy') === 'noeviction' ? 'its memory is full' : undefined;
+  return isFull && findFact(primary, 'maxmemory_policy') === 'noeviction'
+    ? { text: 'its memory is full', alert: 'valkeymemoryfilling' }
+    : undefined;
 }
 
 /** `isBlocked`: whether no primary accepts writes, which explains the state of each proxy. */

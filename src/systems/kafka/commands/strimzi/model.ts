@@ -113,6 +113,7 @@ function nodePool(cluster: SpecField, set: SpecField, usesDrainCleaner: boolean)
     volume: readDataVolume(set.at('storage')),
     readiness: usesDrainCleaner ? 'member' : 'port',
     demand: podDemand(set.at('resources').or(cluster.at('kafka.resources')), claimSpecs(set.at('storage'))),
+    memberNames: set.source.status?.nodeIds?.map((id: number) => `${cluster.resourceName}-${name}-${id}`),
   });
 }
 

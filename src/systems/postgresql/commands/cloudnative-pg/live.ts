@@ -21,9 +21,15 @@ import { Inventory } from '../../../../support/model/read/inventory';
 import { LogError } from '../../../../support/system-support';
 import { takesSnapshots } from '../../cloudnative-pg/backup-schedule';
 import { KEEP_TASK } from '../../cloudnative-pg/identity';
-import { instanceFaults, instanceHealthCheck, instanceLogSigns, POSTGRESQL_LIVE, readScript } from '../live';
+import {
+  ALERTS_PAGE,
+  INSTANCE_LOG_SIGNS,
+  instanceFaults,
+  instanceHealthCheck,
+  POSTGRESQL_LIVE,
+  readScript,
+} from '../live';
 
-const PAGE = 'docs/runbooks/postgresql.md';
 const [BACKUP, SCHEDULED_BACKUP] = ['Backup', 'ScheduledBackup'].map((kind) => `postgresql.cnpg.io/${kind}`);
 const OBJECT_STORE = 'barmancloud.cnpg.io/ObjectStore';
 const LOOPBACK_ADDRESS = '127.0.0.1';
@@ -33,7 +39,13 @@ export const CLOUDNATIVE_PG_ERRORS: readonly LogError[] = [
   {
     pattern: /Detected low-disk space condition|Not enough disk space/,
     text: 'its volume is full',
-    nextStep: `see ${PAGE}#postgresvolumefilling`,
+    nextStep: `see ${ALERTS_PAGE}#postgresvolumefilling`,
+    isRootCause: true,
+  },
+  {
+    pattern: /PG_VERSION: no such file or directory/,
+    text: 'its volume has lost the data',
+    nextStep: 'see docs/tasks/maintain.md#replace-a-lost-disk',
     isRootCause: true,
   },
   {
@@ -66,7 +78,7 @@ export const CLOUDNATIVE_PG_LIVE: LiveDefinition = {
       ),
     faults: (results) => [...replicationFaults(results), ...results.outputs.flatMap(poolerFaults)],
   },
-  logSigns: instanceLogSigns(PAGE),
+  logSigns: INSTANCE_LOG_SIGNS,
 
   clientArguments(ready, { objects: [cluster] }) {
     const primary = ready.find(({ name }) => name === at(cluster, 'status', 'currentPrimary'));
@@ -76,19 +88,20 @@ export const CLOUDNATIVE_PG_LIVE: LiveDefinition = {
   backups: { kinds: [BACKUP, SCHEDULED_BACKUP, OBJECT_STORE], read: readBackups },
   needs: readNeeds,
   findPendingRestarts: ({ status }) => (status?.phase === WAITING_FOR_SWITCHOVER ? [status.currentPrimary] : []),
-  runbooks: {
-    ...POSTGRESQL_LIVE.runbooks,
-    volume: `${PAGE}#postgresvolumefilling`,
-    backup: `${PAGE}#postgresbackupold`,
-  },
+  stopAnnotations: [
+    { name: 'cnpg.io/fencedInstances', value: /"/, effect: 'PostgreSQL is stopped in these instances' },
+    { name: 'cnpg.io/hibernation', value: /^on$/, effect: 'the operator removes all instances' },
+    { name: 'cnpg.io/reconciliationLoop', value: /^disabled$/, effect: 'nothing fails over or replaces an instance' },
+  ],
+  runbooks: POSTGRESQL_LIVE.runbooks,
 };
 
 function replicationFaults({ system, outputs, isComplete }: CheckResults): Fault[] {
   const [cluster] = system.objects;
   const instances = outputs.filter(({ member }) => member.pool.role !== 'proxy');
   const primary = instances.find(({ member }) => member.name === at(cluster, 'status', 'currentPrimary'));
-  const runbook = `${PAGE}#postgresnoprimary`;
-  const faults = instances.flatMap((output) => instanceFaults(output, output === primary, PAGE, runbook));
+  const runbook = `${ALERTS_PAGE}#postgresnoprimary`;
+  const faults = instances.flatMap((output) => instanceFaults(output, output === primary, runbook));
   // its own fault says why it has not answered
   if (primary && !primary.facts.has('role')) return faults;
   if (!primary || (findFact(primary, 'role') !== 'primary' && !isReplicaSite(cluster))) {
@@ -101,13 +114,13 @@ function replicationFaults({ system, outputs, isComplete }: CheckResults): Fault
       effect: 'impaired',
       member: member.name,
       text: 'does not stream from the primary',
-      runbook: `${PAGE}#postgresstandbymissing`,
+      runbook: `${ALERTS_PAGE}#postgresstandbymissing`,
     }));
   const isolation: Fault = {
     effect: 'warning',
     member: primary.member.name,
     text: 'is the primary, but is cut off from all its standbys, which are Ready',
-    runbook: `${PAGE}#postgresprimaryisolated`,
+    runbook: `${ALERTS_PAGE}#postgresprimaryisolated`,
   };
   // with one standby, either side may be at fault
   const isIsolated = streaming.length === 0 && detached.length > 1 && !instances.some(findVolumeFault);
@@ -124,7 +137,7 @@ function poolerFaults(output: CheckOutput): Fault[] {
   const host = findFact(output, 'unreachable');
   if (host === undefined) return [];
   const text = host === LOOPBACK_ADDRESS ? 'answers no client' : `gets no answer from ${host}`;
-  return [{ effect: 'impaired', member: output.member.name, text, runbook: `${PAGE}#postgrespoolerdown` }];
+  return [{ effect: 'impaired', member: output.member.name, text, runbook: `${ALERTS_PAGE}#postgrespoolerdown` }];
 }
 
 function readNeeds(cluster: KubeObject, inventory: Inventory): NeededObject[] {

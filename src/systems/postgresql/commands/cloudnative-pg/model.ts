@@ -56,6 +56,7 @@ export const CLOUDNATIVE_PG: OperatorDefinition = {
       }),
       budget: operatorBudget(spec, replicas.value),
       demand: instanceDemand(spec, inventory),
+      memberNames: resource.status?.instanceNames,
     });
     const allPoolers = inventory.belongingTo(resource, 'postgresql.cnpg.io/Pooler', (pooler) =>
       at(pooler, 'spec', 'cluster', 'name'),

@@ -1,6 +1,7 @@
 # shellcheck shell=bash
 # Asks an instance of PostgreSQL through its socket. Prints role, streaming (for each standby), waiting-commits, free-connections, recovered-at
-# (after a crash), and session (as JSON, for each one that waits for a lock or blocks another).
+# (after a crash), session (as JSON, for each one that waits for a lock or blocks another), and closed (as JSON, for each setting that keeps
+# the applications from writing).
 # Without an answer, it prints silent and the error.
 
 ROLE="SELECT 'role', CASE WHEN pg_is_in_recovery() THEN 'standby' ELSE 'primary' END"
@@ -29,11 +30,31 @@ LOCKS="
     'command', upper(substring(query FROM '^\s*([A-Za-z]+)')), 'age', extract(epoch FROM now() - xact_start)::int)
   FROM pg_stat_activity LEFT JOIN waiting USING (pid)
   WHERE blockers IS NOT NULL OR pid IN (SELECT unnest(blockers) FROM waiting)"
+# A role that is no member of a database's owner may be read-only on purpose. The databases of superusers have no applications.
+CLOSED="
+  WITH used AS (SELECT d.* FROM pg_database d JOIN pg_roles r ON r.oid = datdba WHERE NOT rolsuper AND NOT datistemplate)
+  SELECT 'closed', json_build_object('subject', subject, 'refuses', refuses, 'statement', statement) FROM (
+    SELECT 'all databases', 'writes', CASE WHEN sourcefile LIKE '%.auto.conf' THEN 'ALTER SYSTEM RESET ' || name END
+    FROM pg_settings WHERE name = 'default_transaction_read_only' AND setting = 'on' AND source IN ('configuration file', 'command line')
+    UNION SELECT CASE WHEN rolname IS NULL THEN 'the database ' || datname ELSE 'the user ' || rolname END, 'writes',
+      CASE WHEN setrole = 0 AND setdatabase <> 0 THEN format('ALTER DATABASE %I', datname)
+        ELSE concat('ALTER ROLE ', coalesce(quote_ident(rolname), 'ALL'), CASE WHEN setdatabase <> 0 THEN format(' IN DATABASE %I', datname) END)
+      END || ' RESET default_transaction_read_only'
+    FROM pg_db_role_setting JOIN used ON setdatabase IN (0, used.oid) LEFT JOIN pg_roles ON pg_roles.oid = setrole
+    WHERE array_to_string(setconfig, ' ') ~* 'default_transaction_read_only=(on|t|y|1)'
+      AND (setrole = 0 OR NOT rolsuper AND pg_has_role(pg_roles.oid, datdba, 'MEMBER'))
+    UNION SELECT 'the database ' || datname, 'logins', format('ALTER DATABASE %I %s', datname,
+      CASE WHEN datallowconn THEN 'CONNECTION LIMIT -1' ELSE 'ALLOW_CONNECTIONS true' END)
+    FROM used WHERE NOT datallowconn OR datconnlimit = 0
+    UNION SELECT 'the user ' || rolname, 'logins', format('ALTER ROLE %I %s', rolname,
+      CASE WHEN rolconnlimit = 0 THEN 'CONNECTION LIMIT -1' ELSE 'VALID UNTIL ''infinity''' END)
+    FROM pg_roles WHERE rolcanlogin AND NOT rolsuper AND (rolconnlimit = 0 OR rolvaliduntil < now())
+  ) AS found (subject, refuses, statement)"
 
 ask_server() {
   timeout 20 psql --no-psqlrc --no-align --tuples-only --field-separator=' ' --set=ON_ERROR_STOP=1 --dbname=postgres \
     --command="$ROLE" --command="$STANDBYS" --command="$WAITING_COMMITS" --command="$FREE_CONNECTIONS" \
-    --command="$RECOVERY" --command="$LOCKS"
+    --command="$RECOVERY" --command="$LOCKS" --command="$CLOSED"
 }
 
 if answer=$(ask_server 2>&1); then
