@@ -82,6 +82,13 @@ test.each([
   );
 });
 
+test('a library that no session can load leads to config', async () => {
+  const facts = 'silent psql: error: connection failed: FATAL:  could not access file "x": No such file or directory\n';
+  expect(await firstLines(answering(POSTGRES, 'db-server-0', facts), 'db')).toMatch(
+    /^down: db-server-0 refuses each login: could not access file "x".* -> correct the setting .* in config/,
+  );
+});
+
 describe('a crash', () => {
   test.each([
     ['a minute ago', 137, 1, 60, /^at risk: events-broker-1 has crashed 60 s ago .*137\) -> .* -c broker --previous$/],
@@ -188,6 +195,14 @@ describe('on CloudNativePG', () => {
     expect(await firstLines(answering(CLOUDNATIVE_PG, 'db-1', facts), 'db')).toContain(step(anchor));
   });
 
+  test('a standby that is not Ready comes before the wait of its Cluster', async () => {
+    const cluster = inPhase('Waiting for the instances to become active');
+    setContainer(cluster.find('Pod', 'db-3'), { running: {} });
+    const { problems } = await entryOf(cluster, 'db');
+    expect(await firstLines(cluster, 'db')).not.toContain('the Cluster db');
+    expect(problems).toContainEqual(expect.objectContaining({ next: expect.stringMatching(/standbymissing$/) }));
+  });
+
   test('a primary without its standbys is at fault, and not they', async () => {
     const cluster = clusterWith(CLOUDNATIVE_PG);
     cluster.exec = (pod) => ({ value: pod === 'db-1' ? 'role primary\nwaiting-commits 2' : 'role standby' });
@@ -202,7 +217,7 @@ describe('on CloudNativePG', () => {
   });
 
   test("a Database's message about a former Cluster is no cause", async () => {
-    const cluster = inPhase('Waiting for the instances to become active');
+    const cluster = inPhase('Cluster is unrecoverable and needs manual intervention');
     const { labels } = cluster.find('Cluster', 'db').metadata;
     const status = { applied: false, message: 'cluster resource has been deleted, skipping reconciliation' };
     cluster.objects.unshift(stored('postgresql.cnpg.io/v1/Database', 'db-orders', { metadata: { labels }, status }));
@@ -244,11 +259,17 @@ describe('on CloudNativePG', () => {
     expect(await firstLines(cluster, 'db')).toMatch(stops ? removal : /^healthy:$/);
   });
 
-  test('a standby without its files is the cause, and not the wait of its Cluster', async () => {
+  test.each([
+    'open /var/lib/postgresql/data/pgdata/PG_VERSION: no such file or directory',
+    'pg_controldata: error: could not open file "/var/lib/postgresql/data/pgdata/global/pg_control" for reading',
+    'requested WAL segment 000000010000000000000005 has already been removed',
+  ])('a standby is the cause, and not the wait of its Cluster, if it logs %s', async (error) => {
     const cluster = inPhase('Waiting for the instances to become active');
     setContainer(cluster.find('Pod', 'db-3'), { running: {} });
-    cluster.logs['db-3'] = '{"error":"open /var/lib/postgresql/data/pgdata/PG_VERSION: no such file or directory"}';
-    expect(await firstLines(cluster, 'db')).toMatch(/^at risk: db-3 .* has lost the data -> .*#replace-a-lost-disk$/);
+    cluster.logs['db-3'] = JSON.stringify({ error });
+    expect(await firstLines(cluster, 'db')).toMatch(
+      /^at risk: db-3 .* is lost, damaged or too old -> .*#replace-a-lost-disk$/,
+    );
   });
 
   describe('an operator in another namespace', () => {

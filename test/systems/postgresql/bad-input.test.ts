@@ -92,6 +92,11 @@ test.each<[string, any, ...string[]]>([
     { config: { shared_preload_libraries: 'auto_explain, timescaledb' } },
     "does not contain 'timescaledb'",
   ],
+  [
+    'a misspelled library of sessions',
+    { config: { session_preload_libraries: 'auto_explian' } },
+    "does not contain 'auto_explian'",
+  ],
   ['a minimal log with senders', { config: { wal_level: 'minimal' } }, 'max_wal_senders'],
   ['the tag latest', { image: 'postgres:latest' }, 'names no version'],
   ['an image without a tag', { image: 'registry.example.com:5000/postgres' }, 'names no version'],

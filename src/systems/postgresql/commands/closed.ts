@@ -12,7 +12,7 @@ interface Closure {
   readonly statement: string | null;
 }
 
-const RUNBOOK = 'docs/troubleshooting.md#postgresql-is-read-only-or-closed';
+export const CLOSED_RUNBOOK = 'docs/troubleshooting.md#postgresql-is-read-only-or-closed';
 
 /** The setting may be intended, and sessions that began before it go on, so it proves no outage. */
 export function closureFaults({ member, facts }: CheckOutput): Fault[] {
@@ -24,7 +24,7 @@ export function closureFaults({ member, facts }: CheckOutput): Fault[] {
       member: member.name,
       text: `refuses the ${refuses} of ${subject}`,
       next: `unless that is intended, ${step}`,
-      runbook: RUNBOOK,
+      runbook: CLOSED_RUNBOOK,
     };
   });
 }

@@ -1,5 +1,5 @@
 import { join } from 'path';
-import { closureFaults } from './closed';
+import { CLOSED_RUNBOOK, closureFaults } from './closed';
 import { lockFaults } from './locks';
 import { formatCount } from '../../../core/guarantees/words';
 import { scriptReader } from '../../../core/script/script-folder';
@@ -26,6 +26,9 @@ export function instanceHealthCheck(member: RunningPod): HealthCheck {
 
 /** The server's refusals of a client for which it has no connection. */
 const NO_CONNECTION = /too many clients already|remaining connection slots are reserved/;
+
+/** Its refusals of a session that can't load a library or apply a setting. */
+const SETTING_REFUSAL = /(could not (access file|load library)|invalid value for parameter) .*/;
 
 export const INSTANCE_LOG_SIGNS: readonly LogSign[] = [
   { pattern: NO_CONNECTION, text: 'all connections are used', runbook: `${ALERTS_PAGE}#postgresconnectionsnearlimit` },
@@ -57,6 +60,11 @@ export function instanceFaults(output: CheckOutput, isPrimary: boolean, noAnswer
       { ...baseFault, effect: 'warning', text: 'refuses new clients, because all connections are used', runbook },
       ...lockFaults(output),
     ];
+  }
+  const refusal = SETTING_REFUSAL.exec(error)?.[0];
+  if (refusal !== undefined) {
+    const next = 'correct the setting with that value in config or settings, and apply';
+    return [{ ...baseFault, text: `refuses each login: ${refusal}`, next, runbook: CLOSED_RUNBOOK }];
   }
   if (!output.facts.has('role')) {
     return [{ ...baseFault, text: `answers no query${error && `: ${error}`}`, runbook: noAnswerPage }];

@@ -140,13 +140,15 @@ function checkLibraries(path: string, options: PostgresOptions, hasOperator: boo
   const parseNames = (list = '') => list.split(',').flatMap((name) => name.trim() || []);
   const preloaded = parseNames(config.shared_preload_libraries);
   const contents = findImageContents(options, hasOperator);
-  for (const library of preloaded.filter((name) => contents && !contents.libraries.includes(name))) {
-    refuseOrWarn(runsOfficialImage(options, hasOperator), 'postgresql/missing-in-image', {
-      path,
-      what: "config['shared_preload_libraries']",
-      problem: `${contents!.name} does not contain '${library}'`,
-      change: extensionImageHint(library, version, hasOperator),
-    });
+  for (const setting of ['shared_preload_libraries', 'session_preload_libraries']) {
+    for (const library of parseNames(config[setting]).filter((name) => contents?.libraries.includes(name) === false)) {
+      refuseOrWarn(runsOfficialImage(options, hasOperator), 'postgresql/missing-in-image', {
+        path,
+        what: `config['${setting}']`,
+        problem: `${contents!.name} does not contain '${library}'`,
+        change: extensionImageHint(library, version, hasOperator),
+      });
+    }
   }
   // Without that setting, the start script loads pg_stat_statements.
   const implied = !hasOperator && config.shared_preload_libraries === undefined ? ['pg_stat_statements'] : [];

@@ -43,10 +43,18 @@ export const CLOUDNATIVE_PG_ERRORS: readonly LogError[] = [
     isRootCause: true,
   },
   {
-    pattern: /PG_VERSION: no such file or directory/,
-    text: 'its volume has lost the data',
-    nextStep: 'see docs/tasks/maintain.md#replace-a-lost-disk',
+    // the manager writes JSON, also for the lines of the server and of pg_controldata
+    pattern:
+      /^\{.*(PG_VERSION: no such file|could not (open|read) file \S+global\/pg_control|could not locate a valid checkpoint record|requested WAL segment \w+ has already been removed)/m,
+    text: 'its data is lost, damaged or too old',
+    nextStep: 'if another instance is the primary, see docs/tasks/maintain.md#replace-a-lost-disk',
     isRootCause: true,
+  },
+  {
+    pattern: /^(Waiting for the instances to become active|Creating a new replica|Setting up primary)/,
+    isWait: true,
+    text: 'it waits for its instances',
+    nextStep: `if that lasts, see ${ALERTS_PAGE}#postgresstandbymissing`,
   },
   {
     pattern: /Instance Status Extraction Error/,
