@@ -3,6 +3,7 @@
  */
 
 import { crashedContainerProblems, killedContainerProblems } from './crashes';
+import { manualChangeRemarks } from './manual-changes';
 import { missingObjectProblems } from './missing';
 import { stopAnnotationProblems, stoppedOperatorProblems } from './operators';
 import { Forecast, Loss } from './outlook';
@@ -86,15 +87,16 @@ export function systemEntry(
     isLibraryObject(system.objects[0]) ? unreadCertificateFindings(view) : NO_FINDINGS,
   );
   const ready = members?.filter(({ isReady }) => isReady) ?? [];
+  const state = worstState(problems.map((problem) => problem.state));
   return {
     ...availability,
     type: 'system',
     name,
     namespace,
     title: [system.title, system.version].filter(Boolean).join(' '),
-    state: worstState(problems.map(({ state }) => state)),
+    state,
     summary,
-    problems,
+    problems: [...problems, ...manualChangeRemarks(objects, view, state !== 'healthy')],
     members: members?.map((pod) => ({
       name: pod.name,
       role: pod.pool.role,

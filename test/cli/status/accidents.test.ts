@@ -89,6 +89,37 @@ test('a library that no session can load leads to config', async () => {
   );
 });
 
+describe('a change with kubectl', () => {
+  const SCALED = { manager: 'kubectl', subresource: 'scale', fieldsV1: { 'f:spec': {} } };
+  const edit = (hours: number, field = 'f:spec') => ({
+    manager: 'kubectl-edit',
+    time: hoursAgo(hours),
+    fieldsV1: { [field]: {} },
+  });
+
+  test.each([
+    [
+      'is named in a system with a problem',
+      SCALED,
+      true,
+      /StatefulSet sessions-server was changed with kubectl scale\n +-> .*--force-conflicts/,
+    ],
+    ['is named for a day', edit(1), false, /was changed with kubectl edit 60 min ago/],
+    ['is no news after that', edit(25), false, undefined],
+    ['is no news without a time', SCALED, false, undefined],
+    ['of a label is no cause', edit(1, 'f:metadata'), true, undefined],
+    ['is not an apply', { ...edit(1), manager: 'kubectl' }, true, undefined],
+  ])('%s', async (_, entry, hasProblem, expected) => {
+    const cluster = clusterWith(VALKEY);
+    cluster.find('StatefulSet', 'sessions-server').metadata.managedFields = [entry];
+    if (hasProblem) crash(cluster.find('Pod', 'sessions-server-1'));
+    const text = await statusOf(cluster, 'sessions');
+    expect(text.includes('was changed')).toBe(expected !== undefined);
+    expect(text).toMatch(expected ?? 'sessions');
+    expect((await entryOf(cluster, 'sessions')).state).toBe(hasProblem ? 'at-risk' : 'healthy');
+  });
+});
+
 describe('a crash', () => {
   test.each([
     ['a minute ago', 137, 1, 60, /^at risk: events-broker-1 has crashed 60 s ago .*137\) -> .* -c broker --previous$/],
