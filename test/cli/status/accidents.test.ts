@@ -89,6 +89,13 @@ test('a library that no session can load leads to config', async () => {
   );
 });
 
+test('a timeout that cancels the health check leads to config', async () => {
+  const facts = 'silent ERROR:  canceling statement due to statement timeout\n';
+  expect(await firstLines(answering(POSTGRES, 'db-server-0', facts), 'db')).toMatch(
+    /^down: db-server-0 cancels even short queries: .* statement timeout -> raise that timeout in config/,
+  );
+});
+
 describe('a change with kubectl', () => {
   const SCALED = { manager: 'kubectl', subresource: 'scale', fieldsV1: { 'f:spec': {} } };
   const edit = (hours: number, field = 'f:spec') => ({

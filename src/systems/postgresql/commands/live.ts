@@ -27,8 +27,19 @@ export function instanceHealthCheck(member: RunningPod): HealthCheck {
 /** The server's refusals of a client for which it has no connection. */
 const NO_CONNECTION = /too many clients already|remaining connection slots are reserved/;
 
-/** Its refusals of a session that can't load a library or apply a setting. */
-const SETTING_REFUSAL = /(could not (access file|load library)|invalid value for parameter) .*/;
+/** The errors with which a wrong setting fails even the queries of the health check. */
+const SETTING_ERRORS = [
+  {
+    pattern: /(could not (access file|load library)|invalid value for parameter) .*/,
+    effect: 'refuses each login',
+    next: 'correct the setting with that value in config, and apply',
+  },
+  {
+    pattern: /\w+ \w+ due to (statement|transaction) timeout/,
+    effect: 'cancels even short queries',
+    next: 'raise that timeout in config, where a number without a unit means milliseconds, and apply',
+  },
+];
 
 export const INSTANCE_LOG_SIGNS: readonly LogSign[] = [
   { pattern: NO_CONNECTION, text: 'all connections are used', runbook: `${ALERTS_PAGE}#postgresconnectionsnearlimit` },
@@ -61,10 +72,9 @@ export function instanceFaults(output: CheckOutput, isPrimary: boolean, noAnswer
       ...lockFaults(output),
     ];
   }
-  const refusal = SETTING_REFUSAL.exec(error)?.[0];
-  if (refusal !== undefined) {
-    const next = 'correct the setting with that value in config or settings, and apply';
-    return [{ ...baseFault, text: `refuses each login: ${refusal}`, next, runbook: CLOSED_RUNBOOK }];
+  for (const { pattern, effect, next } of SETTING_ERRORS) {
+    const found = pattern.exec(error)?.[0];
+    if (found) return [{ ...baseFault, text: `${effect}: ${found}`, next, runbook: CLOSED_RUNBOOK }];
   }
   if (!output.facts.has('role')) {
     return [{ ...baseFault, text: `answers no query${error && `: ${error}`}`, runbook: noAnswerPage }];

@@ -60,6 +60,6 @@ ask_server() {
 if answer=$(ask_server 2>&1); then
   echo "$answer"
 else
-  echo "silent ${answer%%$'\n'*}"
+  echo "silent $(grep -im 1 error <<< "$answer")"
 fi
 report_volume "$PGDATA" global/pg_control "$PGDATA/pg_wal"
