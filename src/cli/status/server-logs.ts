@@ -1,5 +1,6 @@
 /*
- * Searches the logs of Ready members: for their own troubles if they can't be asked, and for those of other members.
+ * Searches the logs of Ready members: for refused logins, for their own troubles if they can't be asked, and for those
+ * of other members.
  */
 
 import { AT_RISK_SECONDS } from './crashes';
@@ -7,8 +8,9 @@ import { faultProblem, serverArguments } from './deep';
 import { MAX_LOGS } from './logs';
 import { StatusEntry, StatusProblem } from './report';
 import { Evidence, findMembers } from './system';
-import { ClusterView, findLiveDefinition } from './view';
+import { ClusterView, findLiveDefinition, MINUTE } from './view';
 import { KubeObject } from '../../core/manifests/kube-object';
+import { groupByKeys } from '../../core/manifests/lookups';
 import { hideSecrets } from '../../core/secrets/hide-secrets';
 import { findStartTime, LogSign, RunningPod } from '../../support/model/live';
 import { System } from '../../support/model/system';
@@ -18,6 +20,9 @@ const LIMITS = ['--since=1h', '--tail=1000', '--limit-bytes=2000000'];
 
 /** A full /dev/shm causes the same error. */
 const FULL_VOLUME = /^(?!.*shared memory).*: No space left on device/;
+
+/** Fewer refusals in a minute may be a person's slips. */
+const MIN_REFUSED_LOGINS = 3;
 
 interface LogLine {
   readonly time: string;
@@ -85,6 +90,23 @@ export class ServerLogs {
     const problems = [...entry.problems];
     problems.splice(Math.max(first, 0), 0, ...causes);
     return { ...entry, problems };
+  }
+
+  /** Returns remarks, because a client with a wrong or revoked password is no fault of the system. */
+  public async findRefusedLogins(system: System): Promise<StatusProblem[]> {
+    const pattern = findLiveDefinition(system)?.refusedLogin;
+    if (!pattern) return [];
+    const ready = (findMembers(system, this.view) ?? []).filter(({ isReady }) => isReady);
+    const since = new Date(this.view.now - MINUTE * 1000).toISOString();
+    const logs = await Promise.all(ready.map((member) => this.readPeer(member, since)));
+    return [...groupByKeys(logs.flat(), (line) => pattern.exec(line)?.slice(1) ?? [])]
+      .filter(([, lines]) => lines.length >= MIN_REFUSED_LOGINS)
+      .map(([user, lines]) => ({
+        state: 'healthy',
+        subjects: [`the user ${user}`],
+        text: `has failed to log in ${lines.length} times in the last minute`,
+        next: 'see docs/troubleshooting.md#authentication-failed-or-permission-denied',
+      }));
   }
 
   private async readPeer(peer: RunningPod, since: string): Promise<string[]> {

@@ -119,6 +119,8 @@ export interface LiveDefinition {
   readonly deepHealth?: DeepHealth;
   /** The troubles to look for if the servers can't be asked, besides a full volume. */
   readonly logSigns?: readonly LogSign[];
+  /** A log line about a refused login. Its first group is the user. */
+  readonly refusedLogin?: RegExp;
   /** The threshold of its alert for a filling volume. @default MIN_FREE_VOLUME_RATIO */
   readonly minFreeVolumeRatio?: number;
   /** The custom resources with the backups of an operator, and a function that reads them. */

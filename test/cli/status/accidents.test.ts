@@ -89,10 +89,25 @@ test('a library that no session can load leads to config', async () => {
   );
 });
 
-test('a timeout that cancels the health check leads to config', async () => {
-  const facts = 'silent ERROR:  canceling statement due to statement timeout\n';
+test.each(['statement timeout', 'user request'])('a check that ends by a %s leads to config', async (reason) => {
+  const facts = `silent ERROR:  canceling statement due to ${reason}\n`;
   expect(await firstLines(answering(POSTGRES, 'db-server-0', facts), 'db')).toMatch(
-    /^down: db-server-0 cancels even short queries: .* statement timeout -> raise that timeout in config/,
+    /^down: db-server-0 cancels even short queries: .* -> raise the timeouts in config/,
+  );
+});
+
+test.each([
+  ['FATAL:  password authentication failed for user "web"', 3, 0.2, true],
+  ['{"message":"password authentication failed for user \\"web\\""}', 3, 0.2, true],
+  ['FATAL:  role "web" is not permitted to log in', 3, 0.2, true],
+  ['FATAL:  password authentication failed for user "web"', 2, 0.2, false],
+  ['FATAL:  password authentication failed for user "web"', 3, 2, false],
+  ['ERROR:  role "web" does not exist', 3, 0.2, false],
+])('a server has logged %s %d times, %d minutes ago', async (line, count, minutes, isNamed) => {
+  const cluster = answering(POSTGRES, 'db-server-0', '');
+  cluster.logs['db-server-0'] = `${minutesAgo(minutes)} ${line}\n`.repeat(count);
+  expect(await firstLines(cluster, 'db')).toMatch(
+    isNamed ? /^healthy: the user web has failed to log in 3 times .*#authentication-failed/ : /^healthy:$/,
   );
 });
 

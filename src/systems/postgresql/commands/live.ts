@@ -35,9 +35,10 @@ const SETTING_ERRORS = [
     next: 'correct the setting with that value in config, and apply',
   },
   {
-    pattern: /\w+ \w+ due to (statement|transaction) timeout/,
+    // the server may report a timeout that fires between two steps as a request of the user
+    pattern: /\w+ \w+ due to (statement timeout|transaction timeout|user request)/,
     effect: 'cancels even short queries',
-    next: 'raise that timeout in config, where a number without a unit means milliseconds, and apply',
+    next: 'raise the timeouts in config, where a number without a unit means milliseconds, and apply',
   },
 ];
 
@@ -90,6 +91,8 @@ export const POSTGRESQL_LIVE: LiveDefinition = {
       outputs.flatMap((output) => instanceFaults(output, true, 'docs/postgresql/README.md#when-the-server-hangs')),
   },
   logSigns: INSTANCE_LOG_SIGNS,
+  // CloudNativePG escapes the quotes
+  refusedLogin: /(?:password authentication failed for user|role(?= \S+ is not permitted to log in)) \\?"([\w-]+)\\?"/,
   clientArguments: ([server]) => execArguments(server, 'psql'),
   runbooks: {
     volume: `${ALERTS_PAGE}#postgresvolumefilling`,
