@@ -14,7 +14,7 @@ export const PERFORMANCE_CLAIMS: readonly Claim[] = [
       [],
       'the system and its clients are applied at once, to nodes that have the images',
     ),
-    claim(name)('idle', MEASURED, [], 'the members run for a minute without a client'),
+    claim(name)('idle', MEASURED, [], 'the members run without a client'),
   ]),
   operated('handover', SERVES, [], 'a standby is promoted on request', 'planned handover, without backups'),
   valkey('handover', SERVES, [], "the primary's pod is deleted"),
