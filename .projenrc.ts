@@ -20,7 +20,7 @@ const project = new cdk8s.ConstructLibraryCdk8s({
   projenrcTs: true,
   runner: typescript.TypeScriptRunner.tsx({ typeCheck: false }), // so that ts-node is not needed
 
-  minNodeVersion: '20.16.0',
+  minNodeVersion: '26.0.0',
   jsiiVersion: '~6.0.0',
   typescriptVersion: '~6.0.0', // the version in jsii
   cdk8sVersion: '2.68.11', // the minimum of cdk8s-plus-27
@@ -28,7 +28,7 @@ const project = new cdk8s.ConstructLibraryCdk8s({
   peerDeps: ['cdk8s-plus-27@^2.9.0'],
   peerDependencyOptions: { pinnedDevDependency: false }, // cdk8s 2.68.11 itself was never published
   devDeps: [
-    '@types/node@^20',
+    '@types/node@^26',
     'axe-core@^4', // checks the accessibility of the page of `survives`
     'cdk8s-cli@^2',
     'cdk8s-plus-27@^2.9.0',
@@ -36,15 +36,23 @@ const project = new cdk8s.ConstructLibraryCdk8s({
     'cdk8s@^2.70.0',
     'constructs@^10.3.0',
     'esbuild@^0.28', // the version of tsx
-    'fast-check@^4',
-    'kubernetes-models@^4', // only its types: src/core/manifests/k8s.ts
+    'fast-check@^5',
+    'kubernetes-models@^5', // only its types: src/core/manifests/k8s.ts
     'playwright-core@^1', // drives the Chromium of the machine, and downloads no browser
     'tsx@^4',
   ],
-  bundledDeps: ['ignore@^7', 'js-yaml@^4', 'picomatch@^4', 'semver@^7', 'yaml@^2'], // jsii bundles dependencies that are not jsii libraries
+  bundledDeps: ['ignore@^7', 'js-yaml@^5', 'picomatch@^4', 'semver@^7', 'yaml@^2'], // jsii bundles dependencies that are not jsii libraries
 
   // Inline source maps would be most of the compiled files' size, and Node.js would read them at each start with tsx.
-  tsconfig: { compilerOptions: { inlineSourceMap: false, inlineSources: false } },
+  tsconfig: {
+    compilerOptions: {
+      target: 'esnext',
+      lib: ['esnext'],
+      module: 'nodenext',
+      inlineSourceMap: false,
+      inlineSources: false,
+    },
+  },
   tsconfigDev: {
     compilerOptions: { paths: { 'cdk8s-data': ['../build/checked-sources'] } }, // examples import the library by its name
     include: ['../examples/**/*.ts', '../bench/**/*.ts', '../build/**/*.ts', '../conformance/**/*.ts'],
@@ -66,8 +74,6 @@ const project = new cdk8s.ConstructLibraryCdk8s({
 
 // 1.13.0 lists platform packages that were never published, which `npm ci` refuses.
 project.package.addPackageResolutions('unrs-resolver@1.12.2');
-// jsii still supports Node 20, but prints a warning of eleven lines on every run.
-project.tasks.addEnvironment('JSII_SILENCE_WARNING_END_OF_LIFE_NODE_VERSION', '20');
 
 // Editors, eslint and tsx use the nearest tsconfig.json. In these folders it extends the one of the tests.
 for (const dir of ['examples', 'bench', 'build', 'conformance']) {
@@ -114,7 +120,7 @@ project.package.addField(
 project.tasks.tryFind('package:python')?.prependSpawn(project.compileTask);
 project.tasks.tryFind('package:python')?.exec(COMPLETE_PYTHON_PACKAGE);
 
-const eslint = configureLint(project);
+configureLint(project);
 configureTests(project);
 
 project.addTask('rosetta', {
@@ -189,7 +195,7 @@ project.npmignore?.exclude(
 const onRunner = { runsOn: RUNS_ON, permissions: { contents: github.workflows.JobPermission.READ } };
 const install = [
   github.WorkflowSteps.checkout(),
-  { uses: 'actions/setup-node@v7', with: { 'node-version': '22', 'cache': 'npm' } },
+  { uses: 'actions/setup-node@v7', with: { 'node-version': '26', 'cache': 'npm' } },
   { run: 'npm ci' },
 ];
 
@@ -222,7 +228,7 @@ tests.addJob('packages', {
   ],
 });
 
-configureSite(project, eslint, install);
+configureSite(project, install);
 
 // The suites of .ci/run use stand-ins. This workflow pulls the official images (conformance/README.md).
 const images = project.github!.addWorkflow('official-images');

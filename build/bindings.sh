@@ -4,7 +4,6 @@
 # Run `npm run package:python` first, which compiles the library and builds the fourth package.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-export JSII_SILENCE_WARNING_END_OF_LIFE_NODE_VERSION=20
 
 readonly WITH_PEERS=(node_modules/constructs node_modules/cdk8s node_modules/cdk8s-plus-27 .)
 

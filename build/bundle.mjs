@@ -16,7 +16,7 @@ const EXPORTS = Object.values(types)
 /** Nearly all programs need what this file imports. As a part of each entry it is one bundle, and not a hundred. */
 const COMMON = 'src/workloads/cluster/data-cluster.ts';
 
-/** The parser of js-yaml as one file. The package has 25, and its `exports` make Node.js load the resolver of ES modules. */
+/** The parser of js-yaml, without its writer. The package's `exports` make Node.js load the resolver of ES modules. */
 const JS_YAML = 'js-yaml.js';
 
 /** Modules of Node.js that are slow to load, and that most runs don't need. Only functions are imported from them. */
@@ -102,7 +102,7 @@ async function bundle(entryPoints, chunkFolder) {
     splitting: true,
     format: 'esm',
     platform: 'node',
-    target: 'node20',
+    target: 'node26',
     packages: 'external',
     plugins: [SOURCES],
     write: false,
@@ -131,10 +131,10 @@ for (const file of filesIn('lib')) if (file.endsWith('.js')) rmSync(file);
 await bundle([atOwnPath('src/core/prop-check/exports.ts'), ...libraryEntries], 'bundles');
 await bundle(commandEntries().map(atOwnPath), 'cli/bundles');
 await build({
-  stdin: { contents: "export { load, Schema, Type } from 'js-yaml';", resolveDir: '.' },
+  stdin: { contents: "export { constructFromEvents, defineScalarTag, FAILSAFE_SCHEMA, mapTag, parseEvents } from 'js-yaml';", resolveDir: '.' },
   outfile: `lib/${JS_YAML}`,
   bundle: true,
   format: 'cjs',
-  target: 'node20',
+  target: 'node26',
 });
 writeFileSync('lib/index.js', INDEX);

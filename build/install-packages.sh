@@ -4,7 +4,6 @@
 # Needs Python, Go, a JDK and Maven.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-export JSII_SILENCE_WARNING_END_OF_LIFE_NODE_VERSION=20
 
 readonly REPO=$PWD
 VERSION=$(node --print "require('./package.json').version")

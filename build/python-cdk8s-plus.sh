@@ -3,7 +3,6 @@
 # uses, and as the same program in TypeScript. Run `npm run compile` first.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-export JSII_SILENCE_WARNING_END_OF_LIFE_NODE_VERSION=20
 
 newest=cdk8s-plus-34==2.0.54
 version() { node -p "require('./node_modules/$1/package.json').version"; }

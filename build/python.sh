@@ -3,7 +3,6 @@
 # programs in TypeScript: the quickstart, the guide's first program, the shop, and one that implements a data engine. Then it tries the first programs of a new user, and the fixes in errors.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-export JSII_SILENCE_WARNING_END_OF_LIFE_NODE_VERSION=20
 export PATH=$PATH:$PWD/build/stand-ins
 
 version() { node -p "require('./node_modules/$1/package.json').version"; }

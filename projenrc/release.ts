@@ -12,9 +12,9 @@ export const COMPLETE_PYTHON_PACKAGE = 'python3 build/python-package/complete.py
 
 /** The steps that install what jsii-pacmak needs for Python, Java and Go. The runners have Maven. */
 export const TOOLCHAINS: github.workflows.JobStep[] = [
-  { uses: 'actions/setup-python@v7.0.0', with: { 'python-version': '3.12' } },
-  { uses: 'actions/setup-java@v6.0.0', with: { 'distribution': 'temurin', 'java-version': '17' } },
-  { uses: 'actions/setup-go@v7.0.0', with: { 'go-version': 'stable', 'cache': false } },
+  { uses: 'actions/setup-python@v7.0.0', with: { 'python-version': '3.15' } },
+  { uses: 'actions/setup-java@v6.0.0', with: { 'distribution': 'temurin', 'java-version': '25' } },
+  { uses: 'actions/setup-go@v7.0.0', with: { 'go-version': '1.27', 'cache': false } },
 ];
 
 /**
@@ -28,7 +28,7 @@ export const RELEASE_OPTIONS = {
   releaseEnvironment: ENVIRONMENT,
   releaseWorkflowSetupSteps: [...TOOLCHAINS, SETUP_MICROMAMBA],
   releaseWorkflowEnv: { RELEASE_VERSION: '${{ inputs.version }}' },
-  workflowNodeVersion: '24', // trusted publishing needs npm 11.5.1
+  workflowNodeVersion: '26',
   jsiiReleaseVersion: '0.2.1061', // publib runs with the credentials, so it is pinned
   releaseToNpm: false, // `configureRelease` adds the job, because this option has no AS_TESTED
   publishToPypi: { distName: 'cdk8s-data', module: 'cdk8s_data', trustedPublishing: true, ...AS_TESTED },

@@ -1,21 +1,15 @@
 // The website of the manual. site/ has its own package.json, because an install from git installs the library's
 // devDependencies.
-import { cdk8s, github, javascript } from 'projen';
+import { cdk8s, github } from 'projen';
 import { RUNS_ON } from './runner';
 import { NATIVE_TSC } from './tests';
 
 const { JobPermission } = github.workflows;
 
 /** Adds the site's tasks and its workflow. `install` has the steps that install the library's dependencies. */
-export function configureSite(
-  project: cdk8s.ConstructLibraryCdk8s,
-  eslint: javascript.Eslint,
-  install: github.workflows.JobStep[],
-): void {
+export function configureSite(project: cdk8s.ConstructLibraryCdk8s, install: github.workflows.JobStep[]): void {
   project.gitignore.exclude('/site/dist/');
   project.npmignore?.exclude('/site/');
-  eslint.allowDevDeps('**/site/.vitepress/**');
-  eslint.addIgnorePattern('!.vitepress'); // ESLint skips folders that begin with a dot
   project.tryFindObjectFile('.github/dependabot.yml')!.addToArray('updates', {
     'package-ecosystem': 'npm',
     'versioning-strategy': 'lockfile-only',
@@ -39,10 +33,9 @@ function defineTasks(project: cdk8s.ConstructLibraryCdk8s): void {
   });
   project.addTask('test:site', {
     description: 'Check the source of the website, and test its pages and its search in Chromium (after site)',
-    env: { ESLINT_USE_FLAT_CONFIG: 'false', NODE_NO_WARNINGS: '1' },
     steps: [
       { exec: `${NATIVE_TSC} -p site` },
-      { exec: 'eslint --ext .ts site/.vitepress' },
+      { exec: 'eslint site/.vitepress' },
       { exec: 'oxlint --type-aware site/.vitepress' },
       { exec: 'jest --ci --config test/setup/browser.config.cjs test/site' },
     ],

@@ -21,7 +21,7 @@ jobs:
       - id: auto_60fc0a66
         uses: actions/setup-node@v7
         with:
-          node-version: "22"
+          node-version: "26"
           cache: npm
       - id: auto_9db3f780
         run: npm ci

@@ -19,7 +19,7 @@ jobs:
       - id: auto_60fc0a66
         uses: actions/setup-node@v7
         with:
-          node-version: "22"
+          node-version: "26"
           cache: npm
       - id: auto_9db3f780
         run: npm ci
@@ -49,23 +49,23 @@ jobs:
       - id: auto_60fc0a66
         uses: actions/setup-node@v7
         with:
-          node-version: "22"
+          node-version: "26"
           cache: npm
       - id: auto_9db3f780
         run: npm ci
       - id: auto_2b624086
         uses: actions/setup-python@v7.0.0
         with:
-          python-version: "3.12"
+          python-version: "3.15"
       - id: auto_a4e4946d
         uses: actions/setup-java@v6.0.0
         with:
           distribution: temurin
-          java-version: "17"
+          java-version: "25"
       - id: auto_afd3034a
         uses: actions/setup-go@v7.0.0
         with:
-          go-version: stable
+          go-version: "1.27"
           cache: false
       - id: auto_5ec540a7
         run: npm run package-all

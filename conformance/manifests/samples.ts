@@ -13,7 +13,8 @@ const SEED = 20;
 
 const head = (name: string) => `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}\n`;
 const object = (name: string, data: unknown) => ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name }, data });
-const sample = <T>(of: fc.Arbitrary<T>, count: number) => fc.sample(of, { seed: SEED, numRuns: count });
+const sample = <T>(of: fc.Arbitrary<T>, count: number, toSample: (value: T) => Sample) =>
+  fc.sample(of.map(toSample), { seed: SEED, numRuns: count });
 
 /** Unquoted words that look like numbers, dates, booleans or null. */
 const pieces = fc.constantFrom(
@@ -192,20 +193,22 @@ const damage = fc.record({
 const SOUND =
   'data:\n  a: [b, {c: d}] # e\n  f: |\n    g\n     h\n\n  i:\n  - j: "k"\n    l: m\n      n\n  o: >-\n    p\n    q\n  r: \'s\'\n';
 
-/** Returns all samples by kind. */
-export function samples(): Record<string, readonly Sample[]> {
-  return {
-    word: sample(word, 400).map((value) => (name) => `${head(name)}data:\n  a: ${value}\n  b: [${value}]\n`),
-    key: sample(word, 150).map((value) => (name) => `${head(name)}data:\n  ${value}: a\n`),
-    tree: sample(fc.tuple(trees, fc.constantFrom(...STYLES), fc.constantFrom(...SAVED)), 300).map(
+/** The samples of each kind. */
+export const SAMPLES: Record<string, () => Promise<readonly Sample[]>> = {
+  word: () => sample(word, 400, (value) => (name) => `${head(name)}data:\n  a: ${value}\n  b: [${value}]\n`),
+  key: () => sample(word, 150, (value) => (name) => `${head(name)}data:\n  ${value}: a\n`),
+  tree: () =>
+    sample(
+      fc.tuple(trees, fc.constantFrom(...STYLES), fc.constantFrom(...SAVED)),
+      300,
       ([data, style, saved]) =>
         (name) =>
           saved(style(object(name, data))),
     ),
-    joined: JOINED,
-    damaged: sample(damage, 300).map(({ place, cut, put }) => (name) => {
+  joined: async () => JOINED,
+  damaged: () =>
+    sample(damage, 300, ({ place, cut, put }) => (name) => {
       const at = place % SOUND.length;
       return head(name) + SOUND.slice(0, at) + put + SOUND.slice(at + cut);
     }),
-  };
-}
+};

@@ -4,7 +4,8 @@ const { join } = require('node:path');
 module.exports = {
   rootDir: join(__dirname, '../..'),
   // swc compiles file by file, and `npm run typecheck` checks the types.
-  transform: { '\\.ts$': [require.resolve('@swc/jest'), { jsc: { target: 'es2022' } }] },
+  transform: { '\\.ts$|/fast-check/.*\\.js$': [require.resolve('@swc/jest'), { jsc: { target: 'esnext' } }] },
+  transformIgnorePatterns: ['/node_modules/(?!fast-check/)'], // it is only an ES module
   testEnvironment: '<rootDir>/test/setup/environment.cjs',
   moduleNameMapper: {
     // Tests get the check of props that users get.

@@ -9,7 +9,7 @@ import { readManifests } from '../../../src/core/manifests/read/manifests';
 import { UsageError } from '../../../src/core/manifests/read/usage-error';
 import { kube } from '../../harness/artifacts';
 import { exact, Read, readByKubectl } from '../kubectl';
-import { samples } from '../samples';
+import { SAMPLES } from '../samples';
 
 const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'conformance-manifests-'));
 let kubectl: string;
@@ -34,9 +34,10 @@ function read(file: string): { objects?: Read[]; noted?: boolean; refusal?: stri
 /** Errors for files that only kubectl accepts, because the package `yaml` requires the spaces of YAML 1.2. */
 const STRICTER = /Comments must be separated/;
 
-test.each(Object.entries(samples()))(
+test.each(Object.entries(SAMPLES))(
   'a file of the kind %s has the same values as in kubectl, and is not accepted if kubectl rejects it',
-  (kind, all) => {
+  async (kind, samples) => {
+    const all = await samples();
     const folder = path.join(scratch, kind);
     fs.mkdirSync(folder);
     const files = all.map((content, i) => {

@@ -210,7 +210,7 @@ test('an equal change of several environments is one row with their names', () =
   expect(gained.map(({ environments }) => environments)).toEqual([['staging', 'production']]);
 });
 
-test('the rows are exactly the difference between the grants of two programs', () => {
+test('the rows are exactly the difference between the grants of two programs', async () => {
   const all = ['a', 'b'].flatMap((user) =>
     ['x', 'y'].flatMap((topic) => ['consume', 'produce'].map((action) => `${user} ${action} ${topic}`)),
   );
@@ -223,7 +223,7 @@ test('the rows are exactly the difference between the grants of two programs', (
       ]);
     }
   };
-  fc.assert(
+  await fc.assert(
     fc.property(fc.subarray(all), fc.subarray(all), (before, after) => {
       const { gained, lost } = compareAccess([
         { name: '', previous: synth(program(before)), next: synth(program(after)) },

@@ -126,8 +126,8 @@ const manifests = fc.uniqueArray(manifest, {
   maxLength: 5,
 });
 
-test('manifests do not differ from themselves', () => {
-  fc.assert(
+test('manifests do not differ from themselves', async () => {
+  await fc.assert(
     fc.property(manifests, (objects) =>
       expect(compareManifests(objects, JSON.parse(JSON.stringify(objects)))).toEqual([]),
     ),
@@ -135,8 +135,8 @@ test('manifests do not differ from themselves', () => {
   expect(compareManifests(orders(), orders())).toEqual([]);
 });
 
-test('an added object destroys nothing, and stops the change only if the API server refuses it', () => {
-  fc.assert(
+test('an added object destroys nothing, and stops the change only if the API server refuses it', async () => {
+  await fc.assert(
     fc.property(manifests, manifests, (was, more) => {
       const name = ({ kind, metadata }: KubeObject) => `${kind} ${metadata.name}`;
       const added = more.filter((object) => !was.some((other) => name(other) === name(object)));
@@ -149,8 +149,8 @@ test('an added object destroys nothing, and stops the change only if the API ser
   );
 });
 
-test('each difference is in exactly one finding, and the report always has a result', () => {
-  fc.assert(
+test('each difference is in exactly one finding, and the report always has a result', async () => {
+  await fc.assert(
     fc.property(manifests, manifests, (was, is) => {
       const world = diffManifests(was, is);
       for (const change of world.changes) {
@@ -171,7 +171,7 @@ test('each difference is in exactly one finding, and the report always has a res
   );
 });
 
-test('the order of objects does not matter', () => {
+test('the order of objects does not matter', async () => {
   const both = fc
     .tuple(manifests, manifests)
     .chain(([was, is]) =>
@@ -183,19 +183,19 @@ test('the order of objects does not matter', () => {
         ),
       ),
     );
-  fc.assert(
+  await fc.assert(
     fc.property(both, ([[was, is], [wasOtherwise, isOtherwise]]) =>
       expect(compareManifests(wasOtherwise, isOtherwise)).toEqual(compareManifests(was, is)),
     ),
   );
 });
 
-test('the order of files and documents does not matter', () => {
+test('the order of files and documents does not matter', async () => {
   const documents = orders().map((object) => JSON.stringify(object));
   const after = orders({ replicas: 6 });
   const read = (parts: string[][]) =>
     readManifests(parts.map((part, i) => ({ name: `${i}.yaml`, text: part.join('\n---\n') }))).objects;
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.shuffledSubarray(documents, { minLength: documents.length }),
       fc.nat(documents.length),
@@ -209,8 +209,8 @@ test('the order of files and documents does not matter', () => {
   );
 });
 
-test('findings never contain the data of a Secret', () => {
-  fc.assert(
+test('findings never contain the data of a Secret', async () => {
+  await fc.assert(
     fc.property(fc.string({ minLength: 12 }), fc.string({ minLength: 12 }), (was, is) => {
       fc.pre(was !== is);
       const secret = (value: string) => [

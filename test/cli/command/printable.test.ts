@@ -17,9 +17,11 @@ import { application, helmRelease } from '../repository/owners';
 
 /** Each secret begins and ends with it, so that a truncated one is found too. */
 const MARK = 'zq7';
-const SECRETS = fc
-  .sample(fc.stringMatching(/^[\w.+/=!*%-]{4,70}$/), { seed: 1, numRuns: 8 })
-  .map((text) => `${MARK}${text}${MARK}`);
+let secrets: string[];
+beforeAll(async () => {
+  const texts = await fc.sample(fc.stringMatching(/^[\w.+/=!*%-]{4,70}$/), { seed: 1, numRuns: 8 });
+  secrets = texts.map((text) => `${MARK}${text}${MARK}`);
+});
 const CONTROLS = '\x1b[2K\r\x9b1m\u202e\u2066\b';
 
 function manifests(secret: string, version: number, text: string = ''): KubeObject[] {
@@ -117,7 +119,7 @@ function linesWith(outputs: Map<string, string>, pattern: RegExp): string[] {
 }
 
 test.each([0, 2, 4, 6])('no command prints a secret that changes, stays or is added (%d)', async (i) => {
-  const [secret, next] = SECRETS.slice(i);
+  const [secret, next] = secrets.slice(i);
   const before =
     { 0: manifests(secret, 1), 2: manifests(next, 1), 4: [configMap('other', {})] }[i] ?? withoutSettings(secret);
   const outputs = await outputsOf(before, manifests(next, 2), `https://web:${secret}@example.com`);
@@ -132,7 +134,7 @@ function withoutSettings(secret: string): KubeObject[] {
 }
 
 test('a finding names the setting that it hides, and shows the rest of the value', () => {
-  const { out } = folders.compare(manifests(SECRETS[0], 1), manifests(SECRETS[1], 2), '--all');
+  const { out } = folders.compare(manifests(secrets[0], 1), manifests(secrets[1], 2), '--all');
   expect(out).toContain('env[POSTGRES_PASSWORD].value: (hidden) -> (hidden)');
   expect(out).toContain('[requirepass]: (hidden) -> (hidden)');
   expect(out).toContain('postgres://(hidden)@db-1/shop -> postgres://(hidden)@db-2/shop');

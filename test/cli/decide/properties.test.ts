@@ -58,9 +58,9 @@ const cases = fc.constantFrom(...SYSTEM_PROFILES).chain((system) =>
 const isYes = (system: SystemProfile, given: GivenAnswers) =>
   decide({ system, given }, CHECKED_ON).chosen !== undefined;
 
-test('a stronger guarantee never turns NO into YES', () => {
+test('a stronger guarantee never turns NO into YES', async () => {
   let turnedToNo = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(cases, ({ system, given }) => {
       for (const [name, values] of Object.entries(GUARANTEES).filter(([one]) =>
         questionsOf(system).includes(one as QuestionName),
@@ -77,9 +77,9 @@ test('a stronger guarantee never turns NO into YES', () => {
   expect(turnedToNo).toBeGreaterThan(RUNS / 10);
 });
 
-test('a further skill never turns YES into NO', () => {
+test('a further skill never turns YES into NO', async () => {
   let turnedToYes = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(cases, ({ system, given }) => {
       const { knows } = withDefaultAnswers(system, given);
       const before = isYes(system, given);
@@ -94,8 +94,8 @@ test('a further skill never turns YES into NO', () => {
   expect(turnedToYes).toBeGreaterThan(RUNS / 50);
 });
 
-test('permitted operators, a team on call and an accepted risk never turn YES into NO', () => {
-  fc.assert(
+test('permitted operators, a team on call and an accepted risk never turn YES into NO', async () => {
+  await fc.assert(
     fc.property(cases, fc.constantFrom(...DECISION_RISKS, 'gang/all-or-nothing'), ({ system, given }, risk) => {
       const changes: GivenAnswers[] = [
         { mayInstallOperators: true },
@@ -108,9 +108,9 @@ test('permitted operators, a team on call and an accepted risk never turn YES in
   );
 });
 
-test('each printed flip, passed to --set, gives the verdict that it announced, and each record that was just written holds', () => {
+test('each printed flip, passed to --set, gives the verdict that it announced, and each record that was just written holds', async () => {
   let flipped = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(
       cases.filter(({ given }) => findContradiction(given) === undefined),
       ({ system, given }) => {

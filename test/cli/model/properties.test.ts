@@ -36,8 +36,8 @@ const engines = fc.constantFrom<[string, string[], string]>(
   ['kafka', ['--default.replication.factor=3', '--min.insync.replicas=2', '--broker.rack=z'], 'kafka'],
 );
 
-test('the search finds the worst zone loss of all permitted placements', () => {
-  fc.assert(
+test('the search finds the worst zone loss of all permitted placements', async () => {
+  await fc.assert(
     fc.property(groups, engines, (pools, [image, args, second]) => {
       const system = systemOf(
         ...pools.map(({ name, replicas, rule }, i) =>

@@ -150,8 +150,8 @@ test.each(EDITS)('the findings are those of the full comparison: %s', (edit) => 
   expect(compareSides(read(true))).toEqual(findings);
 });
 
-test('the findings are those of the full comparison for any edits of any state', () => {
-  fc.assert(
+test('the findings are those of the full comparison for any edits of any state', async () => {
+  await fc.assert(
     fc.property(fc.subarray([...EDITS]), fc.subarray([...EDITS], { minLength: 1, maxLength: 3 }), (before, flipped) => {
       const read = readChange(
         before,

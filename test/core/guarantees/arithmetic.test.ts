@@ -43,8 +43,8 @@ function broken(p: WorkloadPlan, ...ids: string[]): boolean {
   return verifyPlan(p, p.name).errors.some((line) => ids.some((id) => line.includes(`[${id}]`)));
 }
 
-test('n voters tolerate the loss of floor((n-1)/2), and one more than an odd number tolerates no further loss', () => {
-  fc.assert(
+test('n voters tolerate the loss of floor((n-1)/2), and one more than an odd number tolerates no further loss', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 99 }), (n) => {
       expect(toleratedFailures(n)).toBe(Math.floor((n - 1) / 2));
       // Any two majorities overlap. Two smaller sets may not.
@@ -57,8 +57,8 @@ test('n voters tolerate the loss of floor((n-1)/2), and one more than an odd num
   );
 });
 
-test('with any number of voters in two zones, the loss of a zone may break the majority', () => {
-  fc.assert(
+test('with any number of voters in two zones, the loss of a zone may break the majority', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 2, max: 99 }), (n) => {
       expect(evenShare(n, 2)).toBeGreaterThan(toleratedFailures(n));
       const p = plan({
@@ -73,8 +73,8 @@ test('with any number of voters in two zones, the loss of a zone may break the m
   );
 });
 
-test('quorum/majority gives the same result as a simulation of every placement and every lost zone', () => {
-  fc.assert(
+test('quorum/majority gives the same result as a simulation of every placement and every lost zone', async () => {
+  await fc.assert(
     fc.property(
       fc.integer({ min: 2, max: 7 }),
       fc.integer({ min: 2, max: 5 }),
@@ -95,8 +95,8 @@ test('quorum/majority gives the same result as a simulation of every placement a
   );
 });
 
-test('maxCopiesLost() is never less than the worst result of a simulation of every placement', () => {
-  fc.assert(
+test('maxCopiesLost() is never less than the worst result of a simulation of every placement', async () => {
+  await fc.assert(
     fc.property(
       fc.integer({ min: 2, max: 8 }),
       fc.integer({ min: 2, max: 4 }),
@@ -129,8 +129,8 @@ test('maxCopiesLost() is never less than the worst result of a simulation of eve
   );
 });
 
-test('if a plan satisfies the rules, no lost zone and no drain stops the service or loses a write', () => {
-  fc.assert(
+test('if a plan satisfies the rules, no lost zone and no drain stops the service or loses a write', async () => {
+  await fc.assert(
     fc.property(
       fc.record({
         n: fc.integer({ min: 2, max: 8 }),
@@ -170,8 +170,8 @@ test('if a plan satisfies the rules, no lost zone and no drain stops the service
   );
 });
 
-test('quorum/majority adds up the placement limits of all components of a quorum', () => {
-  fc.assert(
+test('quorum/majority adds up the placement limits of all components of a quorum', async () => {
+  await fc.assert(
     fc.property(
       fc.array(fc.record({ n: fc.integer({ min: 1, max: 3 }), cap: fc.integer({ min: 1, max: 3 }) }), {
         minLength: 1,
@@ -202,8 +202,8 @@ test('quorum/majority adds up the placement limits of all components of a quorum
   );
 });
 
-test('disruption/budget considers the worst set of evictions that the PDBs of a group allow', () => {
-  fc.assert(
+test('disruption/budget considers the worst set of evictions that the PDBs of a group allow', async () => {
+  await fc.assert(
     fc.property(
       fc.array(
         fc.record({

@@ -72,7 +72,7 @@ const TYPED: Record<string, [typed: unknown, code: string]> = {
 
 describe('a value of a wrong type is in the hint', () => {
   test('for each prop of the library', () => {
-    const library = { shapes, origins: new WeakMap(), exported: () => undefined };
+    const library = { shapes, origins: new WeakMap<object, never>(), exported: () => undefined };
     const lost: string[] = [];
     let count = 0;
     for (const [struct, props] of Object.entries(shapes.structs)) {

@@ -112,10 +112,10 @@ const { targets, structs } = allTargets();
 
 test.each(Object.entries(KINDS))(
   'each prop and parameter of another type refuses a value of the kind %s',
-  (_, kind) => {
+  async (_, kind) => {
     const [arbitrary, fits] = kind;
     const mistyped = targets.filter(({ type }) => type !== 'any' && !fits(type));
-    const values = fc.sample(arbitrary, { seed: 1, numRuns: mistyped.length });
+    const values = await fc.sample(arbitrary, { seed: 1, numRuns: mistyped.length });
     const missed = mistyped.flatMap(({ name, type, call }, index) => {
       const [error] = errorOf(() => call(values[index])).split('\n\n');
       // An object with other keys is refused by their names.

@@ -38,7 +38,7 @@ const shapes: Shapes = {
   },
 };
 
-const library = { shapes, origins: new WeakMap(), exported: () => undefined };
+const library = { shapes, origins: new WeakMap<object, never>(), exported: () => undefined };
 
 function find(declaration: unknown) {
   return findUnknownNames(shapes, 'Database', 'DatabaseProps', declaration).map(
@@ -103,8 +103,8 @@ test('the values of getters are compared too', () => {
   expect(find(Object.defineProperty({}, 'pods', { enumerable: true, get }))).toEqual(['pods.label -> pods.labels']);
 });
 
-test('any name with a missing letter is corrected', () => {
-  fc.assert(
+test('any name with a missing letter is corrected', async () => {
+  await fc.assert(
     fc.property(fc.constantFrom(...Object.keys(shapes.structs.Pods)), fc.nat(), (name, position) => {
       const missing = position % name.length;
       const value = shapes.structs.Pods[name] === 'string' ? 'a' : {};

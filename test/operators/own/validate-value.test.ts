@@ -15,9 +15,9 @@ import { fc } from '../../seeded';
 const plain = (value: any) => JSON.parse(JSON.stringify(value ?? null));
 
 describe('a random value', () => {
-  test('is accepted exactly if an API server accepts it by the OpenAPI schema', () => {
+  test('is accepted exactly if an API server accepts it by the OpenAPI schema', async () => {
     let taken = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(cases, ({ schema, value }) => {
         const { errors } = validateValue(schema, plain(value), 'spec');
         const server = toOpenApi(schema);
@@ -30,8 +30,8 @@ describe('a random value', () => {
     expect(taken).toBeGreaterThan(400);
   });
 
-  test('is accepted again in the form in which it is written, and does not change any more', () => {
-    fc.assert(
+  test('is accepted again in the form in which it is written, and does not change any more', async () => {
+    await fc.assert(
       fc.property(cases, ({ schema, value }) => {
         const first = validateValue(schema, plain(value), 'spec');
         fc.pre(first.errors.length === 0);
@@ -42,8 +42,8 @@ describe('a random value', () => {
     );
   });
 
-  test('is accepted as a default exactly if it matches the schema', () => {
-    fc.assert(
+  test('is accepted as a default exactly if it matches the schema', async () => {
+    await fc.assert(
       fc.property(defaults, ({ schema, value }) => {
         fc.pre(value !== undefined);
         const findings = validateSchema(Schema.object({ field: schema }), 'path').filter((finding) =>

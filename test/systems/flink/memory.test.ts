@@ -1,6 +1,5 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
-import { check, double, integer, property, RunDetails } from 'fast-check';
 import { MIB } from '../../../src/core/props/bytes';
 import {
   resolveLeaderMemory,
@@ -12,6 +11,7 @@ import {
   workerMemory,
   workerMemorySettings,
 } from '../../../src/systems/flink/memory';
+import { fc } from '../../seeded';
 
 /**
  * Results of Flink's start scripts (org.apache.flink.runtime.util.bash.BashJavaUtils), with the overhead as a setting
@@ -40,45 +40,37 @@ const divisions = (managedFraction: number, networkFraction: number): MemoryDivi
   metaspace: 256 * MIB,
   taskOffHeap: 0,
 });
-const fractions = () => double({ min: 0, max: 0.49, noNaN: true });
+const fractions = () => fc.double({ min: 0, max: 0.49, noNaN: true });
 const sum = ({ process: _, ...parts }: WorkerMemory) => Object.values(parts).reduce((all, each) => all + each, 0);
 
-function holds<T>(run: RunDetails<T>): void {
-  expect(run.failed ? run.counterexample : 'holds').toBe('holds');
-}
+test('the parts of a worker add up to its whole memory', async () => {
+  await fc.assert(
+    fc.property(fc.integer({ min: 256 * MIB, max: 2 ** 40 }), fractions(), fractions(), (process, managed, network) => {
+      const memory = workerMemory(process, divisions(managed, network));
+      // If metaspace and overhead need the whole memory, nothing is left to divide.
+      return memory.process - memory.metaspace - memory.overhead < 0 || sum(memory) === process;
+    }),
+  );
+});
 
-test('the parts of a worker add up to its whole memory', () => {
-  holds(
-    check(
-      property(integer({ min: 256 * MIB, max: 2 ** 40 }), fractions(), fractions(), (process, managed, network) => {
-        const memory = workerMemory(process, divisions(managed, network));
-        // If metaspace and overhead need the whole memory, nothing is left to divide.
-        return memory.process - memory.metaspace - memory.overhead < 0 || sum(memory) === process;
-      }),
+test('more memory never reduces the heap', async () => {
+  const sizes = fc.integer({ min: 512 * MIB, max: 2 ** 38 });
+  await fc.assert(
+    fc.property(
+      sizes,
+      fc.integer({ min: 1, max: 2 ** 32 }),
+      fractions(),
+      fractions(),
+      (process, more, managed, network) => {
+        const heap = (bytes: number) => workerMemory(bytes, divisions(managed, network)).taskHeap;
+        // Every part is rounded down.
+        return heap(process + more) >= heap(process) - 3;
+      },
     ),
   );
 });
 
-test('more memory never reduces the heap', () => {
-  const sizes = integer({ min: 512 * MIB, max: 2 ** 38 });
-  holds(
-    check(
-      property(
-        sizes,
-        integer({ min: 1, max: 2 ** 32 }),
-        fractions(),
-        fractions(),
-        (process, more, managed, network) => {
-          const heap = (bytes: number) => workerMemory(bytes, divisions(managed, network)).taskHeap;
-          // Every part is rounded down.
-          return heap(process + more) >= heap(process) - 3;
-        },
-      ),
-    ),
-  );
-});
-
-test('the memory that an error suggests is the smallest accepted value', () => {
+test('the memory that an error suggests is the smallest accepted value', async () => {
   const asked = (act: () => unknown): number | undefined => {
     try {
       act();
@@ -87,46 +79,38 @@ test('the memory that an error suggests is the smallest accepted value', () => {
       return Number(/Size\.mebibytes\((\d+)\)/.exec((error as Error).message)![1]);
     }
   };
-  holds(
-    check(
-      property(integer({ min: 1, max: 4000 }), fractions(), fractions(), (mebibytes, managed, network) => {
-        const refused = (mib: number) => asked(() => resolveWorkerMemory('p', mib * MIB, divisions(managed, network)));
-        const enough = refused(mebibytes);
-        return enough === undefined || (refused(enough) === undefined && refused(enough - 1) === enough);
-      }),
-    ),
+  await fc.assert(
+    fc.property(fc.integer({ min: 1, max: 4000 }), fractions(), fractions(), (mebibytes, managed, network) => {
+      const refused = (mib: number) => asked(() => resolveWorkerMemory('p', mib * MIB, divisions(managed, network)));
+      const enough = refused(mebibytes);
+      return enough === undefined || (refused(enough) === undefined && refused(enough - 1) === enough);
+    }),
   );
-  holds(
-    check(
-      property(integer({ min: 1, max: 703 }), (mebibytes) => {
-        const refused = (mib: number) => asked(() => resolveLeaderMemory('p', mib * MIB));
-        const enough = refused(mebibytes)!;
-        return refused(enough) === undefined && refused(enough - 1) === enough;
-      }),
-    ),
+  await fc.assert(
+    fc.property(fc.integer({ min: 1, max: 703 }), (mebibytes) => {
+      const refused = (mib: number) => asked(() => resolveLeaderMemory('p', mib * MIB));
+      const enough = refused(mebibytes)!;
+      return refused(enough) === undefined && refused(enough - 1) === enough;
+    }),
   );
 });
 
-test('the heap of a leader has at most three quarters of the memory', () => {
-  holds(
-    check(
-      property(
-        integer({ min: 704 * MIB, max: 2 ** 40 }),
-        (process) => leaderMemory(process).heap <= process * GRANTED_SHARE,
-      ),
+test('the heap of a leader has at most three quarters of the memory', async () => {
+  await fc.assert(
+    fc.property(
+      fc.integer({ min: 704 * MIB, max: 2 ** 40 }),
+      (process) => leaderMemory(process).heap <= process * GRANTED_SHARE,
     ),
   );
   expect(leaderMemory(16 * 1024 * MIB).heap).toBe(12 * 1024 * MIB);
 });
 
-test('the heap of a worker has at most three quarters of the memory', () => {
-  holds(
-    check(
-      property(integer({ min: 512 * MIB, max: 2 ** 40 }), fractions(), fractions(), (process, managed, network) => {
-        const { frameworkHeap, taskHeap } = workerMemory(process, divisions(managed, network));
-        return frameworkHeap + taskHeap <= process * GRANTED_SHARE + 3;
-      }),
-    ),
+test('the heap of a worker has at most three quarters of the memory', async () => {
+  await fc.assert(
+    fc.property(fc.integer({ min: 512 * MIB, max: 2 ** 40 }), fractions(), fractions(), (process, managed, network) => {
+      const { frameworkHeap, taskHeap } = workerMemory(process, divisions(managed, network));
+      return frameworkHeap + taskHeap <= process * GRANTED_SHARE + 3;
+    }),
   );
   const { overhead, process } = workerMemory(8 * 1024 * MIB, divisions(0, 0.1));
   expect(workerMemorySettings(workerMemory(process, divisions(0, 0.1)), divisions(0, 0.1))).toMatchObject({

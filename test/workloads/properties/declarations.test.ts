@@ -68,10 +68,10 @@ function misread(told: Declaration, objects: any[]): string[] {
 beforeEach(() => jest.spyOn(process.stderr, 'write').mockReturnValue(true));
 afterEach(() => jest.restoreAllMocks());
 
-test('any declaration leads to a clear error or to valid objects, and a second synthesis gives the same result', () => {
+test('any declaration leads to a clear error or to valid objects, and a second synthesis gives the same result', async () => {
   const seen = { objects: 0, error: 0 };
   // half of the declarations are plausible, because few of the arbitrary ones are valid
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.oneof(
         declarations,
@@ -101,8 +101,8 @@ test('any declaration leads to a clear error or to valid objects, and a second s
 
 test.each(['1.1', '1.2'] as const)(
   'a parser for YAML %s reads the same objects from the written manifests',
-  (version) => {
-    fc.assert(
+  async (version) => {
+    await fc.assert(
       fc.property(plausible, (told) => {
         const result = outcome({ ...told, accepted: 'all' });
         fc.pre('objects' in result);

@@ -63,9 +63,9 @@ function synthesized(told: Declaration): any[] | undefined {
 test.each<[Failure, 'node' | 'zone']>([
   [Failure.NODE, 'node'],
   [Failure.ZONE, 'zone'],
-])('a cluster that must survive the loss of a %s does so with any placement of its pods', (survives, loses) => {
+])('a cluster that must survive the loss of a %s does so with any placement of its pods', async (survives, loses) => {
   let passed = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(promising(survives), (told) => {
       const objects = synthesized(told);
       if (!objects) return;

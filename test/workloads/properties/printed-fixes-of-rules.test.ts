@@ -77,11 +77,13 @@ function findFailures(program: Program): string[] {
 }
 
 /** Returns the programs with one mistake and with seeded mixes of mistakes, in which only rules find errors. */
-function programsWithErrors({ program, mistakes }: Subject): Program[] {
+async function programsWithErrors({ program, mistakes }: Subject): Promise<Program[]> {
   const hasErrors = (changed: Program) => synthesize(changed).errors.length > 0 && !synthesize(changed).refusal;
   const withMistakes = (chosen: Changes[]) => chosen.reduce(withChanges, program);
   const effective = mistakes.filter((mistake) => hasErrors(withMistakes([mistake])));
-  const mixes = fc.sample(fc.array(fc.constantFrom(...effective), { minLength: 2, maxLength: 3 }), MIXES);
+  const mixes = await fc.sample(fc.array(fc.constantFrom(...effective), { minLength: 2, maxLength: 3 }), {
+    numRuns: MIXES,
+  });
   return [...effective.map((mistake) => [mistake]), ...mixes].map(withMistakes).filter(hasErrors);
 }
 
@@ -105,17 +107,17 @@ afterEach(() => jest.restoreAllMocks());
 
 test.each(SUBJECTS.map((subject) => [subject.name, subject] as const))(
   'each alternative in an error of %s removes the error, and leads to a program that synthesizes',
-  (_, subject) => {
+  async (_, subject) => {
     expect(synthesize(subject.program)).toEqual({ errors: [] });
 
-    expect(programsWithErrors(subject).flatMap(findFailures)).toEqual([]);
+    expect((await programsWithErrors(subject)).flatMap(findFailures)).toEqual([]);
   },
 );
 
 describe('the programs above', () => {
-  beforeAll(() => {
+  beforeAll(async () => {
     // If the tests above have run, this finds their outcomes in the cache.
-    for (const subject of SUBJECTS) programsWithErrors(subject).forEach(findFailures);
+    for (const subject of SUBJECTS) (await programsWithErrors(subject)).forEach(findFailures);
   });
 
   test('violate each rule', () => {

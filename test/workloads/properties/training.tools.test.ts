@@ -56,9 +56,9 @@ function hosts(job: any): string[] {
 beforeEach(() => jest.spyOn(process.stderr, 'write').mockReturnValue(true));
 afterEach(() => jest.restoreAllMocks());
 
-test('any declaration leads to a clear error or to valid objects, and a second synthesis gives the same result', () => {
+test('any declaration leads to a clear error or to valid objects, and a second synthesis gives the same result', async () => {
   const seen = { objects: 0, error: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(trainingDeclarations, plausibleTraining), (told) => {
       const first = outcome(told);
       const again = outcome(told);
@@ -83,8 +83,8 @@ test('any declaration leads to a clear error or to valid objects, and a second s
   expect(seen.error).toBeGreaterThan(20);
 });
 
-test('TensorFlow: each pod has one role, the tasks are numbered without gaps, and all pods have the same addresses', () => {
-  fc.assert(
+test('TensorFlow: each pod has one role, the tasks are numbered without gaps, and all pods have the same addresses', async () => {
+  await fc.assert(
     fc.property(
       plausibleTraining.filter(({ kind }) => kind !== 'distributed'),
       (told) => {
@@ -113,8 +113,8 @@ test('TensorFlow: each pod has one role, the tasks are numbered without gaps, an
   );
 });
 
-test('PyTorch: node ranks have no gaps, and all nodes connect to the first one', () => {
-  fc.assert(
+test('PyTorch: node ranks have no gaps, and all nodes connect to the first one', async () => {
+  await fc.assert(
     fc.property(
       plausibleTraining.filter(({ kind }) => kind === 'distributed'),
       (told) => {
@@ -136,8 +136,8 @@ test('PyTorch: node ranks have no gaps, and all nodes connect to the first one',
   );
 });
 
-test('backoffLimit counts each attempt for all pods, and the grace period is long enough for a checkpoint', () => {
-  fc.assert(
+test('backoffLimit counts each attempt for all pods, and the grace period is long enough for a checkpoint', async () => {
+  await fc.assert(
     fc.property(plausibleTraining, (told) => {
       const { spec } = jobOf(Testing.synth(declareTraining(told).chart));
       const interruptions = told.spot && told.attempts > 0 ? 20 : 0;

@@ -15,8 +15,9 @@ for (const program of EXAMPLE_PROGRAMS) {
   }
 }
 
-function shuffle<T>(items: T[]): T[] {
-  return fc.sample(fc.shuffledSubarray(items, { minLength: items.length }), 1)[0];
+async function shuffle<T>(items: T[]): Promise<T[]> {
+  const [shuffled] = await fc.sample(fc.shuffledSubarray(items, { minLength: items.length }), { numRuns: 1 });
+  return shuffled;
 }
 
 function writeManifests(folders: Folders, side: string, program: Program): void {
@@ -40,9 +41,9 @@ function checkEdit(program: Program, { edited, prop }: ExampleEdit) {
   }
 }
 
-function* checkedEdits(callee: string) {
-  for (const { program, edits } of shuffle(editsByCallee.get(callee)!)) {
-    for (const edit of shuffle(edits)) {
+async function* checkedEdits(callee: string) {
+  for (const { program, edits } of await shuffle(editsByCallee.get(callee)!)) {
+    for (const edit of await shuffle(edits)) {
       const checked = checkEdit(program, edit);
       if (checked === undefined) continue;
       yield checked;
@@ -55,16 +56,19 @@ const CONSTRUCTS = `applyTo KafkaCluster PostgresCluster CassandraCluster Valkey
   StreamProcessor BatchJob TrainingJob Operator GitOpsLayout KafkaCluster.existing PostgresCluster.existing
   ValkeyCluster.existing addTopic addCapture addMirror grantConsume grantReadWrite`.split(/\s+/);
 
-test.each(CONSTRUCTS)('an edited prop of %s is named in at most eight lines, with the exit code of --all', (callee) => {
-  let count = 0;
-  for (const { prop, report, all } of checkedEdits(callee)) {
-    const named = report.out.match(new RegExp(`^  (ok|review|STOP) .*\\b${prop}\\b.*(->|with)`, 'gm')) ?? [];
-    expect(named).not.toEqual([]);
-    // further findings that fail or are not judged have a line each, and a value may be passed to several constructs
-    const lines = report.out.trimEnd().split('\n');
-    expect(lines.filter((line) => !/^ +also /.test(line)).slice(8 + 3 * (named.length - 1))).toEqual([]);
-    expect([report.exitCode, report.err]).toEqual([all.exitCode, '']);
-    if (++count === EXAMPLES_FOR_CALLEE) break;
-  }
-  expect(count).toBeGreaterThan(0);
-});
+test.each(CONSTRUCTS)(
+  'an edited prop of %s is named in at most eight lines, with the exit code of --all',
+  async (callee) => {
+    let count = 0;
+    for await (const { prop, report, all } of checkedEdits(callee)) {
+      const named = report.out.match(new RegExp(`^  (ok|review|STOP) .*\\b${prop}\\b.*(->|with)`, 'gm')) ?? [];
+      expect(named).not.toEqual([]);
+      // further findings that fail or are not judged have a line each, and a value may be passed to several constructs
+      const lines = report.out.trimEnd().split('\n');
+      expect(lines.filter((line) => !/^ +also /.test(line)).slice(8 + 3 * (named.length - 1))).toEqual([]);
+      expect([report.exitCode, report.err]).toEqual([all.exitCode, '']);
+      if (++count === EXAMPLES_FOR_CALLEE) break;
+    }
+    expect(count).toBeGreaterThan(0);
+  },
+);

@@ -33,6 +33,8 @@ describe('the fast parser', () => {
       'a: >\n  b\n  c\nd: "\\x41"\ne: [f: g]\n',
       { a: 'b c\n', d: 'A', e: [{ f: 'g' }] },
     ],
+    ['keys with a question mark or without a value', '? a\n: {b}\n', { a: { b: null } }],
+    ['an empty item at the end of an inner list', '- -\n- a\n', [[null], 'a']],
     ['the key __proto__', '__proto__: 1\n', JSON.parse('{"__proto__": 1}')],
   ])('reads %s', (_, text, value) => {
     expect(tryParseCommonYaml(text)).toEqual({ value });
@@ -46,17 +48,15 @@ describe('the fast parser', () => {
     'a:\n\t- b',
     '~: 1',
     'a: 1\n  b: 2',
-    'a: {b}',
     'a: {{ .Values.a }}',
     '[a]: b',
     '1.0: a',
     '<<: {a: 1}',
-    '? a\n: b',
     'a: !!str 1',
     'a: .inf',
     'a: [:b]',
     'a: "b"#c',
-    '- -\n- a',
+    '# a\n ---\nb: 1',
     'a: |+\n  \t\n',
     'a: @b',
     '- a\nb: c',
@@ -65,7 +65,7 @@ describe('the fast parser', () => {
     expect(tryParseCommonYaml(`${text}\n`)).toBeUndefined();
   });
 
-  test('reads the same values as the full parser', () => {
+  test('reads the same values as the full parser', async () => {
     const word = fc.oneof(
       fc.constantFrom(
         'a',
@@ -108,7 +108,7 @@ describe('the fast parser', () => {
     }));
     let quick = 0;
     const trees = fc.dictionary(word, tree, { minKeys: 1, maxKeys: 4 });
-    fc.assert(
+    await fc.assert(
       fc.property(trees, fc.constantFrom(0, 40), fc.boolean(), (value, lineWidth, indentSeq) => {
         const text = stringify(value, { version: '1.1', lineWidth, indentSeq, aliasDuplicateObjects: false });
         const read = tryParseCommonYaml(text);
@@ -121,7 +121,7 @@ describe('the fast parser', () => {
     expect(quick).toBeGreaterThan(500);
   });
 
-  test('reads the same values from damaged manifests as the full parser, or none', () => {
+  test('reads the same values from damaged manifests as the full parser, or none', async () => {
     const folder = join(__dirname, '../../../fixtures/plans');
     const sources = readdirSync(folder, { recursive: true })
       .map(String)
@@ -133,7 +133,7 @@ describe('the fast parser', () => {
           .slice(0, 1500),
       );
     const sample = 'kind: A # b\nspec:\n  a: [b, {c: d}]\n  e: |\n    f\n  g:\n  - h: "i"\n    j: k\n      l\n';
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.constantFrom(sample, ...sources),
         fc.nat(),

@@ -51,9 +51,9 @@ const { value } = fc.letrec((tie) => ({
   ),
 }));
 
-test('any document has the same bytes as with cdk8s', () => {
+test('any document has the same bytes as with cdk8s', async () => {
   const write = fasterWriter(ofCdk8s);
-  fc.assert(
+  await fc.assert(
     fc.property(value, (spec) => {
       expect(write({ spec })).toBe(ofCdk8s({ spec }));
     }),
@@ -61,10 +61,10 @@ test('any document has the same bytes as with cdk8s', () => {
   );
 });
 
-test('a line of any printable characters has the same bytes as with cdk8s', () => {
+test('a line of any printable characters has the same bytes as with cdk8s', async () => {
   const write = fasterWriter(ofCdk8s);
   const rest = fc.string({ unit: fc.oneof(fc.string({ minLength: 1, maxLength: 1 }), fc.constantFrom(...' :#1')) });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom('order', '/data', 'e1000'), rest, (start, end) => {
       const document = { text: start + end, list: [start + end] };
       expect(write(document)).toBe(ofCdk8s(document));

@@ -21,13 +21,13 @@ test('an app with many charts is validated as often as one with a single chart',
   expect(validationsWith(20)).toBe(validationsWith(1));
 });
 
-test('charts, nested charts and dependencies give the same text as with cdk8s alone', () => {
+test('charts, nested charts and dependencies give the same text as with cdk8s alone', async () => {
   const below = fc.nat(100);
   const [scopesOfObjects, pairs] = [
     fc.array(below, { minLength: 2, maxLength: 9 }),
     fc.array(fc.tuple(below, below), { maxLength: 4 }),
   ];
-  fc.assert(
+  await fc.assert(
     fc.property(scopesOfObjects, pairs, (parents, dependencies) => {
       const outcome = (synthesize: (app: App) => string) => {
         const app = new App();

@@ -62,10 +62,10 @@ test.each([...RECORDED.map(([text]) => text), ...INDICATORS, ...QUOTED])(
   },
 );
 
-test('no parser reads a string without quotes as a number', () => {
+test('no parser reads a string without quotes as a number', async () => {
   const numeric = fc.string({ unit: fc.constantFrom(...'0123456789_+-.:eExXoObBaFfTZ pPnNyi'), maxLength: 9 });
   let plain = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(numeric, (text) => {
       const yaml = written({ text });
       for (const version of ['1.1', '1.2'] as const) expect(parse(yaml, { version })).toEqual({ text });

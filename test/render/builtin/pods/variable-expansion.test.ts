@@ -12,8 +12,8 @@ import { fc } from '../../../seeded';
 const KNOWN = { B: 'value of B' };
 const TEXTS = fc.array(fc.constantFrom('$', '$', '(', ')', 'B', '(B)', ' ')).map((parts) => parts.join(''));
 
-test('an escaped text reaches the container unchanged', () => {
-  fc.assert(
+test('an escaped text reaches the container unchanged', async () => {
+  await fc.assert(
     fc.property(TEXTS, (text) => {
       expect(expand(escapeDollars(text), KNOWN)).toBe(text);
       expect(unescapeDollars(escapeDollars(text))).toBe(text);

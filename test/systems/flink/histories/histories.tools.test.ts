@@ -60,8 +60,8 @@ const RELEASE_STEPS = {
 
 test(
   'each random history ends in a running job with the promised state',
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(fc.boolean(), fates, stepsOf(RELEASE_STEPS, 7), (prunes, first, steps) => {
         playReleases(prunes, (history) => {
           history.release(first);

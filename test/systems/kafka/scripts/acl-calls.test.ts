@@ -32,7 +32,7 @@ function expand(call: string): string[] {
   return acls;
 }
 
-test('joined calls change exactly the given ACLs', () => {
+test('joined calls change exactly the given ACLs', async () => {
   const acl = fc.tuple(
     fc.constantFrom('User:a', 'User:CN=b, O=c'),
     fc.constantFrom('LITERAL', 'PREFIXED'),
@@ -45,7 +45,7 @@ test('joined calls change exactly the given ACLs', () => {
     acl.map((fields) => fields.join('\t')),
     { maxLength: 90, size: 'max' },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom('--add', '--remove'), acls, (change, given) => {
       const sorted = [...given].sort();
       expect(plan(change, sorted).flatMap(expand).sort()).toEqual(sorted);

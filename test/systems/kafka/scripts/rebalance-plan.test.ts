@@ -157,8 +157,8 @@ describe('in any cluster', () => {
     })
     .filter(({ count, leaving, factor }) => count - leaving >= factor);
 
-  test('planning ends with empty draining brokers, replicas in all zones and an even load within each zone', () => {
-    fc.assert(
+  test('planning ends with empty draining brokers, replicas in all zones and an even load within each zone', async () => {
+    await fc.assert(
       fc.property(cluster, ({ racks, count, leaving, factor, most, seeds }) => {
         const all = Array.from({ length: count }, (_, id) => ({
           id,
