@@ -5,6 +5,7 @@
 . "$(dirname "${BASH_SOURCE[0]}")/toolchain.sh"
 
 enter_source bash
-./configure --quiet --without-bash-malloc --disable-nls CC="$compiler" CFLAGS=-O0 > /dev/null
+# bash 5.2 has declarations that C23 no longer allows.
+./configure --quiet --without-bash-malloc --disable-nls CC="$compiler -std=gnu17" CFLAGS=-O0 > /dev/null
 make --silent --jobs="$(nproc)" bash > /dev/null
 install --strip bash "$output/"

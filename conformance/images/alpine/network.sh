@@ -13,10 +13,10 @@ build_ssl_client() {
   mkdir "$output/glibc"
   cp --dereference "$libraries"/{libc.so.6,libcrypto.so.3,libssl.so.3,libz.so.1,libzstd.so.1} "$output/glibc/"
   cp --dereference "$libraries"/ld-linux-*.so.* "$output/glibc/ld.so"
-  gcc -O2 -Wall -Werror -I"$debian/usr/include" -I"$debian/usr/include/$triplet" "$here/ssl_client.c" -o "$output/ssl_client" \
+  gcc -std=gnu23 -O2 -Wall -Werror -I"$debian/usr/include" -I"$debian/usr/include/$triplet" "$here/ssl_client.c" -o "$output/ssl_client" \
     "$libraries/libssl.so" "$libraries/libcrypto.so" -Wl,--allow-shlib-undefined,--disable-new-dtags,-rpath=/opt/glibc,--dynamic-linker=/opt/glibc/ld.so
 }
 
 build_ssl_client
-"$compiler" -O2 "$here/getent.c" -o "$output/getent"
-gcc -O2 -Wall -Werror -shared -fPIC "$here/musl-search.c" -o "$output/musl-search.so"
+"$compiler" -std=gnu23 -O2 "$here/getent.c" -o "$output/getent"
+gcc -std=gnu23 -O2 -Wall -Werror -shared -fPIC "$here/musl-search.c" -o "$output/musl-search.so"

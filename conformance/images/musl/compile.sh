@@ -11,5 +11,5 @@ bash "$here/../base/download.sh" "$work/packages" musl-dev
 dpkg-deb --extract "$work"/packages/musl-dev_*.deb "$work/musl"
 headers=$(echo "$work"/musl/usr/include/*-linux-musl)
 libraries=$(echo "$work"/musl/usr/lib/*-linux-musl)
-gcc -O2 -Wall -Werror -static -nostdinc -nostdlib -isystem "$headers" -o "$program" \
+gcc -std=gnu23 -O2 -Wall -Werror -static -nostdinc -nostdlib -isystem "$headers" -o "$program" \
   "$libraries/crt1.o" "$libraries/crti.o" "$here/lookup.c" "$libraries/libc.a" -lgcc "$libraries/crtn.o"
