@@ -1,4 +1,4 @@
-FROM golang:1.24 AS build
+FROM golang:1.27 AS build
 WORKDIR /source
 COPY go.mod go.sum ./
 RUN go mod download
