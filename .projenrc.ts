@@ -46,7 +46,7 @@ const project = new cdk8s.ConstructLibraryCdk8s({
   // Inline source maps would be most of the compiled files' size, and Node.js would read them at each start with tsx.
   tsconfig: {
     compilerOptions: {
-      target: 'esnext',
+      target: 'es2023', // the newest that jsii accepts
       lib: ['esnext'],
       module: 'nodenext',
       inlineSourceMap: false,

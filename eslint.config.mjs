@@ -15,7 +15,7 @@ const MEMBER_ORDER = [
 export default defineConfig(
   globalIgnores(['**/*.js', '**/*.d.ts', 'test/fixtures/released/']),
   {
-    files: ['**/*.ts', '**/*.mjs', '**/*.cjs'],
+    files: ['**/*.ts', '**/page.mjs', '*.config.*', 'test/setup/*.cjs'],
     languageOptions: { parser },
     plugins: { '@typescript-eslint': typescript, 'import-x': importX },
     settings: {
@@ -33,7 +33,10 @@ export default defineConfig(
         'error',
         { devDependencies: ['**/{test,examples,bench,build,conformance,projenrc,.vitepress}/**', '.projenrc.ts', '*.config.*'] },
       ],
-      'import-x/order': ['error', { groups: ['builtin', 'external'], alphabetize: { order: 'asc', caseInsensitive: true } }],
+      'import-x/order': [
+        'error',
+        { groups: ['builtin', 'external', ['index', 'sibling'], 'parent'], alphabetize: { order: 'asc', caseInsensitive: true } },
+      ],
       'no-bitwise': 'error',
       'no-nested-ternary': 'error',
       'no-restricted-syntax': [

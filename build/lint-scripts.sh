@@ -5,7 +5,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-readonly RUFF_VERSION=0.17.8
+readonly RUFF_VERSION=0.17.9
 readonly VENV=node_modules/.cache/ruff-$RUFF_VERSION
 
 install_ruff() {

@@ -21,6 +21,7 @@ fi
 npm run --silent package:python
 "$venv/bin/pip" install --quiet --disable-pip-version-check --force-reinstall --no-deps dist/python/*.whl
 "$venv/bin/pip" check --disable-pip-version-check
+grep --quiet --line-regexp 'Requires-Python: >=3.15' "$venv"/lib/*/site-packages/cdk8s_data-*/METADATA
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT

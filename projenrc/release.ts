@@ -12,9 +12,9 @@ export const COMPLETE_PYTHON_PACKAGE = 'python3 build/python-package/complete.py
 
 /** The steps that install what jsii-pacmak needs for Python, Java and Go. The runners have Maven. */
 export const TOOLCHAINS: github.workflows.JobStep[] = [
-  { uses: 'actions/setup-python@v7.0.0', with: { 'python-version': '3.15' } },
-  { uses: 'actions/setup-java@v6.0.0', with: { 'distribution': 'temurin', 'java-version': '25' } },
-  { uses: 'actions/setup-go@v7.0.0', with: { 'go-version': '1.27', 'cache': false } },
+  { uses: 'actions/setup-python@v7.1.0', with: { 'python-version': '3.15' } },
+  { uses: 'actions/setup-java@v6.3.0', with: { 'distribution': 'temurin', 'java-version': '25' } },
+  { uses: 'actions/setup-go@v7.1.0', with: { 'go-version': '1.27', 'cache': false } },
 ];
 
 /**

@@ -53,17 +53,17 @@ jobs:
           cache: npm
       - id: auto_9db3f780
         run: npm ci
-      - id: auto_2b624086
-        uses: actions/setup-python@v7.0.0
+      - id: auto_d621cd84
+        uses: actions/setup-python@v7.1.0
         with:
           python-version: "3.15"
-      - id: auto_a4e4946d
-        uses: actions/setup-java@v6.0.0
+      - id: auto_e428aef7
+        uses: actions/setup-java@v6.3.0
         with:
           distribution: temurin
           java-version: "25"
-      - id: auto_afd3034a
-        uses: actions/setup-go@v7.0.0
+      - id: auto_4b6f1699
+        uses: actions/setup-go@v7.1.0
         with:
           go-version: "1.27"
           cache: false

@@ -1,6 +1,6 @@
 """Completes the wheel and the source archive that jsii-pacmak has written to a folder. It has no option for own code.
 
-It adds _hints.py, and the command with a launcher that needs no kernel of jsii.
+It adds _hints.py and the command with a launcher that needs no kernel of jsii, and requires our version of Python.
 
 python3 build/python-package/complete.py dist/python
 """
@@ -20,6 +20,7 @@ HINTS = Path(__file__).with_name("_hints.py")
 LAUNCHER = Path(__file__).with_name("launcher.py")
 # The files of the npm package that the commands read. The others are declarations and the bundles of the library.
 COMMAND_FILE = re.compile(r"package/(package\.json|bin/.*|(?!lib/bundles/)(lib|node_modules)/.*(?<!\.d\.ts)(?<!\.map))")
+PYTHON = b"3.15"
 SHAPES = Path(__file__).parents[2] / "src/core/prop-check/shapes.json"
 
 
@@ -68,6 +69,16 @@ def with_command_as_data(files):
     return {**files, setup: re.sub(rb'\.jsii\.tgz"(?!,)', rb'\g<0>, "command/**/*"', files[setup])}
 
 
+def with_python_version(files):
+    """Returns the contents of an archive whose metadata requires PYTHON, and names no older version."""
+
+    def required(text):
+        text = re.sub(rb"(?m)^.*Programming Language :: Python :: 3\.\d+.*\n", b"", text)
+        return re.sub(rb'(Requires-Python: |"python_requires": ")>=[\d.]+', rb"\1>=" + PYTHON, text)
+
+    return {path: required(text) if path.endswith(("/METADATA", "/PKG-INFO", "/setup.py")) else text for path, text in files.items()}
+
+
 def record_line(path, content):
     digest = base64.urlsafe_b64encode(hashlib.sha256(content).digest()).rstrip(b"=").decode()
     return f"{path},sha256={digest},{len(content)}\n"
@@ -75,7 +86,7 @@ def record_line(path, content):
 
 def change_wheel(file):
     with zipfile.ZipFile(file) as wheel:
-        files = with_command(with_hints({path: wheel.read(path) for path in wheel.namelist()}))
+        files = with_python_version(with_command(with_hints({path: wheel.read(path) for path in wheel.namelist()})))
         # An entry has the file's mode, without which pip installs the command as not executable.
         entries = {entry.filename: entry for entry in wheel.infolist()}
     [record] = [path for path in files if path.endswith(".dist-info/RECORD")]
@@ -90,7 +101,7 @@ def change_sources(file):
     with tarfile.open(file) as archive:
         members = [member for member in archive if member.isfile()]
         files = {member.name: archive.extractfile(member).read() for member in members}
-    files = with_command_as_data(with_command(with_hints(files)))
+    files = with_python_version(with_command_as_data(with_command(with_hints(files))))
     modes = {member.name: member.mode for member in members}
     with tarfile.open(file, "w:gz") as archive:
         for path, content in files.items():

@@ -4,10 +4,10 @@ import * as path from 'path';
 import { LocalCluster } from './cluster/cluster';
 import { whileFrozen } from './cluster/frozen';
 import { volumeFolder } from './cluster/volumes';
-import { OBJECT_STORE_IMAGE } from '../images/object-store';
 import { KubeObject } from './kubernetes/api';
 import { isReady } from './kubernetes/status';
 import { privateCertificate } from './private-ca';
+import { OBJECT_STORE_IMAGE } from '../images/object-store';
 import { ObjectStore } from 'cdk8s-data';
 
 export const BUCKET = 'states';

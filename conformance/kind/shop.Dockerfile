@@ -11,7 +11,7 @@ ENV PYTHONPATH=/app PYTHONUNBUFFERED=1 DJANGO_SETTINGS_MODULE=settings TMPDIR=/d
 USER 1000:1000
 CMD ["python3", "-m", "gunicorn", "--bind=:8000", "--no-control-socket", "django.core.wsgi:get_wsgi_application()"]
 
-FROM docker.io/library/node:22-slim AS shop-mailer
+FROM docker.io/library/node:26-slim AS shop-mailer
 COPY shop/mailer /app
 RUN npm ci --prefix /app --omit=optional --ignore-scripts --no-audit --no-fund
 USER 1000:1000

@@ -5,12 +5,12 @@
  * Source: pkg/podset/podset.go at the tag v0.19.2 of https://github.com/kubernetes-sigs/kueue.
  */
 import { sortedJson } from './builtin/content-hash';
+import { withNodeSelector } from './builtin/pods/node-affinity';
 import { toleration } from './builtin/pods/pod-additions';
 import { refuse } from '../core/guarantees/message';
 import type * as k8s from '../core/manifests/k8s';
 import { mapPodSpecs, podSpecsIn } from '../core/manifests/pod-specs';
 import { QueueFlavor, WorkloadPlan } from '../core/plan';
-import { withNodeSelector } from './builtin/pods/node-affinity';
 
 type Placement = Pick<k8s.PodSpec, 'affinity' | 'nodeSelector' | 'tolerations'>;
 type Labels = Record<string, string>;

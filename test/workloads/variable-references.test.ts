@@ -1,5 +1,6 @@
 import { Chart, Size, Testing } from 'cdk8s';
 import { parse } from 'yaml';
+import { CONTROLLERS, declare, gang, templatesOf } from './training/declare';
 import {
   DataStorage,
   Failure,
@@ -16,7 +17,6 @@ import {
   ValkeyCluster,
   ValkeyVersion,
 } from '../../src';
-import { CONTROLLERS, declare, gang, templatesOf } from './training/declare';
 import { Container, started } from '../render/builtin/pods/kubelet';
 import { expectAcceptableError } from '../risks';
 import { synth } from '../systems/kafka-streams/declare';

@@ -22,13 +22,13 @@ export interface KubeObject {
     readonly deletionTimestamp?: string;
     readonly [more: string]: unknown;
   };
-  // eslint-disable-next-line @typescript-eslint/no-explicit-any -- an object of any kind
+
   readonly [more: string]: any;
 }
 
 interface Answer {
   readonly status: number;
-  // eslint-disable-next-line @typescript-eslint/no-explicit-any -- JSON
+
   readonly body: any;
   /** The warnings in the headers of the response. */
   readonly warnings: string[];

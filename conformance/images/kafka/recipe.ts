@@ -2,12 +2,12 @@
 // official image.
 import { chmodSync, cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'fs';
 import { basename, dirname, join } from 'path';
+import { launcher, toolsOf } from './tools';
 import { artifact } from '../../harness/artifacts/cache';
 import { command } from '../../harness/artifacts/command';
 import { alpinePrograms, replaceInBase } from '../alpine/recipe';
 import { baseEnv, baseLayer } from '../base/recipe';
 import { dated, writeImage } from '../image';
-import { launcher, toolsOf } from './tools';
 
 /** The versions whose tools were compared with the list in tools.ts. */
 export const KAFKA_VERSIONS: readonly string[] = ['4.4.0', '4.3.1', '4.2.0'];

@@ -59,7 +59,7 @@ export abstract class ObservedJob {
   }
 
   /** Calls Flink's REST API through the Service of the processor. Returns undefined if it does not respond. */
-  // eslint-disable-next-line @typescript-eslint/no-explicit-any -- JSON
+
   public async rest(method: string, url: string, body?: unknown): Promise<any> {
     const answer = await this.api
       .request(method, `/api/v1/namespaces/${this.namespace}/services/${this.name}-rest:rest/proxy${url}`, body)

@@ -1,5 +1,5 @@
-import { AcceptedRisk } from '../plan';
 import { RuleViolation } from './rules/rule-definition';
+import { AcceptedRisk } from '../plan';
 
 /** Whether a risk accepts a finding of its rule. A finding about a setting needs a risk that is limited to it. */
 export function riskCoversFinding({ settings }: AcceptedRisk, finding: RuleViolation): boolean {

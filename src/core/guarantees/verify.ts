@@ -7,11 +7,11 @@ import { isNamedRule, NAMED_RULES, needsLimit, unusedRiskProblem } from './named
 import { nearestWord } from './nearest';
 import { formatLimitedToCall, isAboutSetting, riskCoversFinding } from './risk-limits';
 import { RULES } from './rules';
-import { AcceptedRisk, WorkloadPlan } from '../plan';
 import { GUARANTEES_CONTRADICTION } from './rules/guarantees-contradiction';
 import { RuleViolation, RuleDefinition } from './rules/rule-definition';
 import { findErrors, findViolations } from './violations';
 import { formatEnumConstant } from './words';
+import { AcceptedRisk, WorkloadPlan } from '../plan';
 
 /** The result of the rules for a plan, as messages. */
 export interface PlanVerification {

@@ -1,7 +1,7 @@
 import { riskCoversFinding } from './risk-limits';
-import { Failure, WorkloadPlan } from '../plan';
 import { PLACEMENT_DOMAINS } from './rules/placement-domains';
 import { RuleDefinition, RuleViolation } from './rules/rule-definition';
+import { Failure, WorkloadPlan } from '../plan';
 
 /** Returns all violations of a rule, including the accepted ones. */
 export function findViolations(rule: RuleDefinition, plan: WorkloadPlan): RuleViolation[] {

@@ -1,6 +1,6 @@
 import { Fix, fix } from './fix';
-import { Failure, GroupPlan, GuaranteeFacts, SitePlan, WorkloadPlan } from '../plan';
 import { storeExample } from './store-example';
+import { Failure, GroupPlan, GuaranteeFacts, SitePlan, WorkloadPlan } from '../plan';
 
 /** The interval between checkpoints that a hint suggests, unless the RPO needs a shorter one. */
 export const USUAL_CHECKPOINT_SECONDS = 60;

@@ -4,10 +4,10 @@ import { enclosingConstructCall, suggestDeclaration } from './declaration';
 import { DECLARATION_EXAMPLES } from './declaration-examples';
 import { Call, Library, staticCall, findPropsParameter } from './library';
 import { checkCall, withOtherMistakes } from './mistakes';
+import { recordCall } from './record/recording';
 import { raise, formatMessage, refuseAll } from '../guarantees/message';
 import { runUserCall } from '../guarantees/user-calls';
 import { trackWarnings } from '../guarantees/warning-log';
-import { recordCall } from './record/recording';
 
 type Callable = (this: unknown, ...args: any[]) => any;
 

@@ -2,10 +2,10 @@ import { basename } from 'path';
 import { App, Chart } from 'cdk8s';
 import { Construct } from 'constructs';
 import { suggestValidSpelling } from './hint-code';
+import { isNamespaceName } from './namespace';
 import { InvalidValue, refuse } from '../guarantees/message';
 import { Risk } from '../guarantees/risk';
 import { AcceptedRisk } from '../plan';
-import { isNamespaceName } from './namespace';
 
 /**
  * Returns the namespace of a chart. The chart of `Testing.chart()` can't be given one, and is never applied, so it

@@ -3,10 +3,10 @@ import { isObjectName, isSecretKey } from './object-name';
 import { checkPodSpecFields } from './pod-spec';
 import { hasToken } from './tokens';
 import { formatValue } from './values';
+import { reachedNames } from './variable-references';
 import { Problem, refuse } from '../guarantees/message';
 import { Fields } from '../manifests/value';
 import { NodeSelectorRequirement, PodMount, PodOptions, Toleration } from '../plan';
-import { reachedNames } from './variable-references';
 import { orNone, withoutUndefined } from '../plan/absent';
 
 /** https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#syntax-and-character-set */

@@ -1,13 +1,4 @@
 import { Construct } from 'constructs';
-import { checkBuiltinPlan } from './plan-check';
-import { withFlavors } from '../queue-flavors';
-import { Rendering } from '../renderer';
-import {
-  addedContainers,
-  addVolumeMountValidation,
-  PodVolumeUsage,
-  readContainersAndVolumes,
-} from '../volume-references';
 import { drainGuard } from './admission-policies/drain-guard';
 import { rolloutGuard } from './admission-policies/rollout-guard';
 import { scaleInGuard } from './admission-policies/scale-in-guard';
@@ -29,6 +20,7 @@ import { clientServices, headlessService, memberServices, needsHeadlessService }
 import { withUniqueSelectors } from './networking/unique-selectors';
 import { readPlanFromObjects } from './patches/read-back';
 import { unverifiablePatchConflicts } from './patches/unverifiable-patches';
+import { checkBuiltinPlan } from './plan-check';
 import { launchedPodTemplate, withLaunchedPods } from './pods/launched-pods';
 import { hasPermissions } from './pods/pod';
 import { componentRoles, bootstrapRole, zoneReaderRole } from './rbac/role';
@@ -41,6 +33,14 @@ import type * as k8s from '../../core/manifests/k8s';
 import { asItems } from '../../core/manifests/value';
 import { PlannedObject } from '../../core/manifests/write/planned-object';
 import { ComponentKind, ComponentPlan, TaskPlan, WorkloadPlan } from '../../core/plan';
+import { withFlavors } from '../queue-flavors';
+import { Rendering } from '../renderer';
+import {
+  addedContainers,
+  addVolumeMountValidation,
+  PodVolumeUsage,
+  readContainersAndVolumes,
+} from '../volume-references';
 
 /**
  * Renders a plan as built-in Kubernetes objects, in the order in which they are needed.

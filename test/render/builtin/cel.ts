@@ -25,7 +25,7 @@ export function evaluate(expression: string, names: Record<string, unknown>): an
     ...tools,
     ...Object.fromEntries(Object.entries(names).map(([name, value]) => [name, strict(value)])),
   };
-  // eslint-disable-next-line @typescript-eslint/no-implied-eval -- the text is this library's own policy, made into a script above
+
   return new Function(...Object.keys(known), `return ${script};`)(...Object.values(known));
 }
 

@@ -4,15 +4,15 @@ import { readFileSync } from 'fs';
 import { join } from 'path';
 import { BALLAST, declare, NAMESPACE, OPERATOR, principalOf, secretOf } from './declaration';
 import { aclsOf, Step, TOPICS, User } from './history';
+import { listedRequests } from './listed';
 import { expected } from '../../../harness/guarantees/broken';
 import { Api, KubeObject } from '../../../harness/kubernetes/api';
 import { namespaceOf, removeAtOnce } from '../../../harness/kubernetes/namespace';
 import { condition } from '../../../harness/kubernetes/status';
+import { listedRights } from '../../../harness/listed-rights';
 import { CLUSTER } from '../declaration';
 import { clientProperties } from '../experiments/client-files';
 import { PATIENCE_SECONDS } from '../world';
-import { listedRequests } from './listed';
-import { listedRights } from '../../../harness/listed-rights';
 
 /** No step declares it, so it keeps its login and its ACLs. */
 const HAND_MADE: User = {

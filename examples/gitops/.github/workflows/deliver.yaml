@@ -25,7 +25,7 @@ jobs:
           path: deployed
       - uses: actions/setup-node@v6
         with:
-          node-version: 22
+          node-version: 26
           cache: npm
       - run: npm ci
       - name: Synthesize

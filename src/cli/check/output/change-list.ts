@@ -3,15 +3,15 @@
  */
 
 import { describeEffects, describeNotice, hasOwnEffect, Notice } from './effects';
+import { formatClass } from './summary';
 import { stringifyJson } from '../../../core/manifests/json-text';
 import { groupByKeys } from '../../../core/manifests/lookups';
+import { formatPropValue } from '../../../core/manifests/program-record';
 import { formatShortList } from '../../../support/model/words';
 import { describeEdit, describeUndo } from '../program/edit-text';
 import { Edit } from '../program/edits';
 import { Explanation, LIBRARY } from '../program/explain';
 import { ReportedFinding, Status, statusOf, worstFirst, worstStatus } from '../verdict';
-import { formatClass } from './summary';
-import { formatPropValue } from '../../../core/manifests/program-record';
 
 /** A change that the user has made. */
 export interface ListedChange {

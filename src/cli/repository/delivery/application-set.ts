@@ -4,7 +4,6 @@
  */
 
 import { posix } from 'path';
-import { readTextFile } from '../file-cache';
 import { FolderIndex } from './folders';
 import { nonEmptyString } from './owner';
 import { fillTemplate, normalizedName, NotEvaluableError } from './template';
@@ -13,6 +12,7 @@ import { KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
 import { readYaml } from '../../../core/manifests/read/yaml';
 import { at, Fields, isMap, asMap, asMaps } from '../../../core/manifests/value';
 import { globMatcher } from '../../../core/props/glob';
+import { readTextFile } from '../file-cache';
 
 export const RESOURCES_FINALIZER = 'resources-finalizer.argocd.argoproj.io';
 const MAX_APPLICATIONS = 5000;

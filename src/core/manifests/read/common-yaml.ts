@@ -6,6 +6,7 @@
 
 import type * as JsYaml from 'js-yaml';
 import { parsePlainScalar } from './plain-value';
+import { matchAt } from '../lookups';
 
 /** Characters that end a line for some readers, that YAML forbids, or that are byte order marks. */
 const UNUSUAL_CHARACTER = /[\0-\x08\x0b-\x1f\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]/;
@@ -13,8 +14,12 @@ const UNUSUAL_CHARACTER = /[\0-\x08\x0b-\x1f\x7f-\x9f\u2028\u2029\ufeff\ufffe\uf
 const UNUSUAL_LINE = /^(%|\.\.\.|\t| +\t[ \t]*(#|$))/m;
 /** js-yaml takes indented dashes before the content for the start of a document. */
 const INDENTED_START = /^( *(#.*)?\n)* +---/;
+/** js-yaml accepts a key that follows a value on its line, as in `- "a" b: c`. */
+const KEY_AFTER_VALUE = /(?<=["'\]}][ \t]*)/y;
 /** The longest key that YAML allows has 1,024 characters. */
 const MAX_KEY_LENGTH = 1000;
+/** The numbers of js-yaml for single and double quotes. */
+const QUOTED_STYLES: readonly JsYaml.ScalarStyle[] = [2, 3];
 
 let load: ((text: string) => unknown[]) | undefined;
 
@@ -39,12 +44,20 @@ function createLoader(): (text: string) => unknown[] {
   );
   return (source) => {
     const events = yaml.parseEvents(source, {});
-    return events.some(hasAnchorOrTag) ? giveUp() : yaml.constructFromEvents(events, { source, schema });
+    return events.some((event) => isUnusual(event, source))
+      ? giveUp()
+      : yaml.constructFromEvents(events, { source, schema });
   };
 }
 
-function hasAnchorOrTag(event: JsYaml.Event): boolean {
+function isUnusual(event: JsYaml.Event, source: string): boolean {
+  if ('valueStart' in event && followsValue(event, source)) return true;
   return ('anchorStart' in event && event.anchorStart >= 0) || ('tagStart' in event && event.tagStart >= 0);
+}
+
+function followsValue({ valueStart, style }: JsYaml.ScalarEvent, source: string): boolean {
+  const start = QUOTED_STYLES.includes(style) ? valueStart - 1 : valueStart;
+  return start > 0 && matchAt(KEY_AFTER_VALUE, source, start) !== null;
 }
 
 function commonScalar(text: string): unknown {

@@ -1,8 +1,8 @@
-import { objectKeyOf, KubeObject, objectNameOf, formatObjectName } from '../kube-object';
-import { throwUsageError } from './usage-error';
-import { at, isMap, asMaps, isDeepEqual } from '../value';
 import { TOO_DEEP_MESSAGE } from './nesting';
+import { throwUsageError } from './usage-error';
 import { readYaml } from './yaml';
+import { objectKeyOf, KubeObject, objectNameOf, formatObjectName } from '../kube-object';
+import { at, isMap, asMaps, isDeepEqual } from '../value';
 
 /** A file's text and name. */
 export interface ManifestFile {

@@ -1,9 +1,9 @@
 import type { Alias, Node, Scalar, YAMLMap } from 'yaml';
-import { parsePlainKey, parsePlainScalar } from './plain-value';
-import { Fields } from '../value';
 import { TOO_DEEP_MESSAGE } from './nesting';
+import { parsePlainKey, parsePlainScalar } from './plain-value';
 import { QUOTED } from './yaml-indentation';
 import { yaml } from './yaml-package';
+import { Fields } from '../value';
 
 /** A position in the text of a document, with a remark. */
 interface TextRemark {

@@ -1,8 +1,8 @@
 import { celReplicas, PolicyOrBinding } from './admission-policy';
-import { scaleInGuardName, selectorLabels } from '../names';
 import { statefulSetUpdatePolicy } from './update-policy';
 import type * as k8s from '../../../core/manifests/k8s';
 import { Duty, WorkloadPlan } from '../../../core/plan';
+import { scaleInGuardName, selectorLabels } from '../names';
 
 /*
  * The policy of scale-in-guard.ts only checks that members were declared as draining. With this one the API server also

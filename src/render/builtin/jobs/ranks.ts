@@ -1,7 +1,7 @@
 import { jobName } from './job-name';
-import { partName } from '../names';
 import { commandWithRunScript } from './run-script';
 import { ComponentPlan, WorkloadPlan } from '../../../core/plan';
+import { partName } from '../names';
 import { plainScriptText } from '../script-text';
 
 /** The variables of a component's pods. A Job has only one template for all of its pods. */

@@ -1,10 +1,10 @@
 import { jobName } from './job-name';
-import { partName } from '../names';
-import { plainScriptText } from '../script-text';
 import { stallVariables } from './stall-probe';
 import { sweepVariables } from './sweep';
 import { ComponentPlan, WorkloadPlan } from '../../../core/plan';
+import { partName } from '../names';
 import { LATE_REFERENCES_SCRIPT, lateNames } from '../pods/late-references';
+import { plainScriptText } from '../script-text';
 
 /** The exit code of wait-for-pods.sh if a pod has no address in time. Shells use it for a command that can't be run. */
 const EXIT_NOT_STARTED = 126;

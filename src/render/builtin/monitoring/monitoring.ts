@@ -1,8 +1,8 @@
 import { alertRules } from './alert-rules';
 import { dashboardConfigMap } from './dashboard';
-import { Manifest } from '../manifest';
 import { podMonitor } from './pod-monitor';
 import { ScrapeDiscovery, WorkloadPlan } from '../../../core/plan';
+import { Manifest } from '../manifest';
 
 /** Renders the PodMonitor, the alerts and the dashboard of a workload, as far as it has them. */
 export function monitoringObjects(plan: WorkloadPlan): Manifest[] {

@@ -1,9 +1,9 @@
-import { sortedJson } from '../content-hash';
-import { MANAGED_BY_LABEL, MANAGED_BY_VALUE, NAME_LABEL, selectorLabels } from '../names';
 import { needsHeadlessService } from './service';
 import { warn } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
 import { WorkloadPlan } from '../../../core/plan';
+import { sortedJson } from '../content-hash';
+import { MANAGED_BY_LABEL, MANAGED_BY_VALUE, NAME_LABEL, selectorLabels } from '../names';
 
 type Selector = Record<string, string>;
 

@@ -1,4 +1,5 @@
 import { exclusiveAffinity } from './exclusive-placement';
+import { withNodeRequirements } from './node-affinity';
 import type * as k8s from '../../../core/manifests/k8s';
 import {
   ComponentKind,
@@ -11,7 +12,6 @@ import {
 } from '../../../core/plan';
 import { KARPENTER_SPOT } from '../../../core/props/nodes';
 import { selectorLabels, componentsSelector } from '../names';
-import { withNodeRequirements } from './node-affinity';
 
 /*
  * `DoNotSchedule` alone is not enough. The skew is relative to the emptiest eligible domain, so on a single node all

@@ -1,9 +1,9 @@
-import { RESERVED_LABELS } from '../names';
 import { withNodeRequirements } from './node-affinity';
 import { restrictedSecurity } from './pod-security';
 import { Problem, refuse, refuseOrWarn } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
 import { PodOptions, SitePlan, Toleration } from '../../../core/plan';
+import { RESERVED_LABELS } from '../names';
 
 export function toleration({ key, value, effect }: Toleration): k8s.Toleration {
   return {

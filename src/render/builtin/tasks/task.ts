@@ -1,6 +1,3 @@
-import { currentJobConfigMapName, componentLabels, serviceAccountName } from '../names';
-import { containerSecurity, podSecurity } from '../pods/pod-security';
-import { byteQuantity, cpuQuantity } from '../quantity';
 import { SharedTask } from './shared-job';
 import { splitLongLists } from './task-lists';
 import { refuse } from '../../../core/guarantees/message';
@@ -14,10 +11,13 @@ import { borrowedMount, borrowedVolume, copyFileContainer } from '../init-contai
 import { passwdEntry } from '../init-containers/passwd-entry';
 import { initContainerResources } from '../init-containers/prepare-container';
 import { failurePolicy } from '../jobs/job';
+import { currentJobConfigMapName, componentLabels, serviceAccountName } from '../names';
 import { envVars, mergeEnvVars, plannedVariables } from '../pods/environment';
 import { withPlatformSettings } from '../pods/platform-settings';
 import { mergePodAnnotations, mergePodLabels, podSpecAdditions } from '../pods/pod-additions';
+import { containerSecurity, podSecurity } from '../pods/pod-security';
 import { escapeDollars, escapeExceptReferences, inReferenceOrder } from '../pods/variable-expansion';
+import { byteQuantity, cpuQuantity } from '../quantity';
 import { apiAccessMount, apiAccessVolume, apiCaMount, apiVariables } from '../rbac/api-access';
 import { configMapData, singleFileMounts } from '../volumes/config-map';
 import { addedMounts, addedVolumes } from '../volumes/pod-mounts';

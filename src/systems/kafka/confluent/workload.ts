@@ -1,5 +1,4 @@
 import { Construct } from 'constructs';
-import { BROKER } from '../identity';
 import { confluentCluster } from './render/cluster';
 import { toolsImage } from './render/images';
 import { PORTS } from './render/listeners';
@@ -13,6 +12,7 @@ import { CustomWorkload, OperatorBehavior } from '../../../operators/custom-reso
 import { FreeFields } from '../../../operators/custom-resources/field-decisions';
 import { withPruneProtection } from '../../../operators/custom-resources/prune-protection';
 import { headlessDnsName } from '../../../workloads/cluster/members/addresses';
+import { BROKER } from '../identity';
 import { checkRemovalPolicy } from '../server/kept-topics';
 
 const FREE_MEMBER_FIELDS = { free: ['configOverrides.log4j', 'configOverrides.log4j2', 'mountedSecrets'] };

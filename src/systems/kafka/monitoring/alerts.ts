@@ -1,6 +1,3 @@
-import { manualPageUrl, THRESHOLD } from '../../../core/metrics/alerts';
-import { MIN_FREE_VOLUME_RATIO } from '../../../core/metrics/thresholds';
-import { BROKER } from '../identity';
 import {
   ACTIVE_CONTROLLERS,
   BROKER_APPLY_ERRORS,
@@ -22,9 +19,12 @@ import {
   UNDER_REPLICATED,
 } from './metrics';
 import { Rule } from '../../../core/guarantees/rule';
+import { manualPageUrl, THRESHOLD } from '../../../core/metrics/alerts';
 import { ExportedMetric } from '../../../core/metrics/jmx-exporter';
+import { MIN_FREE_VOLUME_RATIO } from '../../../core/metrics/thresholds';
 import { AlertPlan, AlertSeverity } from '../../../core/plan';
 import { overdueRenewalsQuery } from '../../../workloads/cluster/certificate-alert';
+import { BROKER } from '../identity';
 
 /**
  * The alerts of a Kafka cluster. docs/reference/kafka-alerts.md is generated from them; docs/runbooks/kafka.md contains

@@ -1,4 +1,3 @@
-import { KafkaExternalAccess, ORDINAL_PLACEHOLDER } from '../kafka-external-access';
 import {
   brokerListeners,
   brokerPorts,
@@ -9,7 +8,6 @@ import {
   quorumListener,
   quorumPort,
 } from './listeners';
-import { commonScript, script } from '../scripts';
 import { ADMIN_CERTIFICATE } from './subjects';
 import { MEMBER_TMP_BYTES } from './tmp-sizes';
 import {
@@ -30,6 +28,8 @@ import { dataVolume } from '../../../workloads/cluster/members/data-volume';
 import { heapOptions } from '../../../workloads/cluster/members/java-heap';
 import { memberPlacement } from '../../../workloads/cluster/members/placement';
 import { BROKER_ID_OFFSET, CONTROLLER, CONTROLLER_ID_OFFSET, DATA_PATH, KAFKA_USER } from '../identity';
+import { KafkaExternalAccess, ORDINAL_PLACEHOLDER } from '../kafka-external-access';
+import { commonScript, script } from '../scripts';
 import { fileSettings } from '../settings/live-settings';
 import { addressSettings, ADMIN_TLS_PATH, MEMBER_TLS_PATH } from '../settings/settings';
 

@@ -1,5 +1,4 @@
 import { Size } from 'cdk8s';
-import { KafkaOptions } from '../kafka-options';
 import { derivedReplication, UNCLEAN_ELECTION_KEY, weakenedSettings } from './replication';
 import { PropEdits } from '../../../core/guarantees/declaration';
 import { COUNTING_RULES } from '../../../core/guarantees/edits';
@@ -9,6 +8,7 @@ import { optionEdit, removalEdits } from '../../../workloads/cluster/cluster-dec
 import { DataStorage } from '../../../workloads/cluster/data-storage';
 import { PlanRequest } from '../../../workloads/cluster/engine';
 import { RequestWithOptions } from '../../../workloads/cluster/library-engine';
+import { KafkaOptions } from '../kafka-options';
 
 type KafkaEdits = PropEdits<RequestWithOptions<KafkaOptions>>;
 

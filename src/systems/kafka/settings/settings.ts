@@ -1,9 +1,9 @@
-import { KafkaExternalAccess } from '../kafka-external-access';
-import { KafkaVersion } from '../kafka-version';
 import { checkBrokerSetting, checkNewerSettings, checkUnitOfSetting, checkUnknownSettings } from './known-settings';
 import { containsSecret } from './secret-settings';
 import { refuse } from '../../../core/guarantees/message';
 import { settingNameHint } from '../../../core/props/hint-code';
+import { KafkaExternalAccess } from '../kafka-external-access';
+import { KafkaVersion } from '../kafka-version';
 import { brokerListeners, INTERNAL_LISTENER, Listener, QUORUM_LISTENER, quorumListener } from '../server/listeners';
 
 /** Prefixes of settings that carry addresses, identity or security. */

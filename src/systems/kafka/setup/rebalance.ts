@@ -1,10 +1,10 @@
-import { KafkaRebalanceOptions } from '../kafka-options';
-import { script } from '../scripts';
 import { newestOnlyTask, TaskContext } from './tasks';
 import { refuse } from '../../../core/guarantees/message';
 import { Duty, RebalancePlan, TaskPlan } from '../../../core/plan';
 import { checkWholeNumber } from '../../../core/props/values';
 import { drainingOrdinals } from '../../../workloads/cluster/members/draining';
+import { KafkaRebalanceOptions } from '../kafka-options';
+import { script } from '../scripts';
 import { derivedReplication } from '../settings/replication';
 
 /**

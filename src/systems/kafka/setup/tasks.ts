@@ -1,3 +1,4 @@
+import { withKafkactl } from './kafkactl';
 import { Duty, FilePlan, SecretMountPlan, SitePlan, TaskPlan, TaskKind } from '../../../core/plan';
 import { dnsName } from '../../../core/platform/network';
 import { contentHash } from '../../../render/builtin/content-hash';
@@ -6,7 +7,6 @@ import { headlessDnsName } from '../../../workloads/cluster/members/addresses';
 import { BROKER, KAFKA_USER, MARK_GROUP } from '../identity';
 import { KafkaTopic } from '../kafka-topic';
 import { KafkaUser } from '../kafka-user';
-import { withKafkactl } from './kafkactl';
 import { commonScript, script } from '../scripts';
 import { INTERNAL_LISTENER } from '../server/listeners';
 import { ADMIN_CERTIFICATE } from '../server/subjects';

@@ -1,12 +1,12 @@
 import { serverAlerts } from './alerts';
 import { METRICS_PORT } from './exporter';
-import { IMPORT, SERVER, SUPERUSER } from '../identity';
 import { builtinDashboard } from './panels';
 import { manualPageUrl, withRunbooks } from '../../../core/metrics/alerts';
 import { MetricsRequest } from '../../../core/metrics/metrics';
 import { MonitoringPlan, WorkloadPlan } from '../../../core/plan';
 import { certificateNotRenewedAlert } from '../../../workloads/cluster/certificate-alert';
 import { taskAlerts } from '../../../workloads/cluster/task-alerts';
+import { IMPORT, SERVER, SUPERUSER } from '../identity';
 
 const RUNBOOKS = manualPageUrl('runbooks/postgresql.md');
 

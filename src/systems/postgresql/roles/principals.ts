@@ -1,6 +1,6 @@
+import { DeclaredUser, RoleSources } from './declared-roles';
 import { Credentials, PrincipalPlan } from '../../../core/plan';
 import { CREATORS, DECLARED_USERS, grantsRole, SETUP_ROLE, TRIGGER_ROLE } from '../identity';
-import { DeclaredUser, RoleSources } from './declared-roles';
 
 /* The declared roles as principals of the plan, from which the renderer writes the operator's managed roles. */
 

@@ -1,4 +1,3 @@
-import { PORT, SERVER, SYSTEM, VOLUME_PATH } from '../identity';
 import { checkHarmlessImage } from './images';
 import { refuse } from '../../../core/guarantees/message';
 import { Audience, ComponentKind, ComponentPlan, UpdateStrategy, VolumePlan } from '../../../core/plan';
@@ -12,6 +11,7 @@ import { PlanRequest } from '../../../workloads/cluster/engine';
 import { dataVolume } from '../../../workloads/cluster/members/data-volume';
 import { memberPlacement } from '../../../workloads/cluster/members/placement';
 import { parseDatabaseImage } from '../../database-images';
+import { PORT, SERVER, SYSTEM, VOLUME_PATH } from '../identity';
 import { PostgresOptions } from '../postgres-options';
 import { PostgresVersion } from '../postgres-version';
 import { serverSettings } from '../settings/settings';

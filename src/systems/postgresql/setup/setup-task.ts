@@ -1,3 +1,11 @@
+import { SetupDeclarations, setupFiles } from './setup-sql';
+import { FilePlan, ApiPermission, TaskPlan, TaskKind, WorkloadPlan } from '../../../core/plan';
+import { MIB } from '../../../core/props/bytes';
+import { majorOf } from '../../../core/props/version';
+import { contentHash } from '../../../render/builtin/content-hash';
+import { OPENSSL_API_SCRIPT, jobReplacement } from '../../../render/builtin/tasks/replace-jobs';
+import { withSecretOwner } from '../../../render/builtin/tasks/secret-owner';
+import { isLongList } from '../../../render/builtin/tasks/task-lists';
 import { adminLogin, setupLogin, triggerSecrets } from '../clients/admin-login';
 import {
   initializedSecret,
@@ -11,14 +19,6 @@ import {
 import { PostgresDatabase } from '../postgres-database';
 import { PostgresUser } from '../postgres-user';
 import { script } from '../scripts';
-import { SetupDeclarations, setupFiles } from './setup-sql';
-import { FilePlan, ApiPermission, TaskPlan, TaskKind, WorkloadPlan } from '../../../core/plan';
-import { MIB } from '../../../core/props/bytes';
-import { majorOf } from '../../../core/props/version';
-import { contentHash } from '../../../render/builtin/content-hash';
-import { OPENSSL_API_SCRIPT, jobReplacement } from '../../../render/builtin/tasks/replace-jobs';
-import { withSecretOwner } from '../../../render/builtin/tasks/secret-owner';
-import { isLongList } from '../../../render/builtin/tasks/task-lists';
 
 /** The declarations that the setup task applies. */
 interface SetupOptions extends SetupDeclarations {

@@ -85,8 +85,9 @@ function lacksReplicas(primary: CheckOutput): boolean {
 
 function findWriteRefusal(primary: CheckOutput): { text: string; alert: string } | undefined {
   const number = (key: string) => Number(findFact(primary, key));
-  if (findFact(primary, 'aof_last_write_status') === 'err')
+  if (findFact(primary, 'aof_last_write_status') === 'err') {
     return { text: "it can't write to its volume", alert: 'valkeyvolumefilling' };
+  }
   if (lacksReplicas(primary)) return { text: 'too few replicas follow it', alert: 'valkeyreplicamissing' };
   // a refused command frees its buffers, so the usage stays just below the limit
   const isFull = number('maxmemory') > 0 && number('used_memory') >= 0.99 * number('maxmemory');

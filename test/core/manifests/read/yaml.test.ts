@@ -59,6 +59,8 @@ describe('the fast parser', () => {
     '# a\n ---\nb: 1',
     'a: |+\n  \t\n',
     'a: @b',
+    'a:\n- "b" c: d',
+    'a:\n- [b] "c": d',
     '- a\nb: c',
     'a: {b: 1',
   ])('leaves %j to the full parser', (text) => {
