@@ -5,7 +5,7 @@
 . "$(dirname "${BASH_SOURCE[0]}")/toolchain.sh"
 
 enter_source bash
-# bash 5.2 has declarations that C23 no longer allows.
-./configure --quiet --without-bash-malloc --disable-nls CC="$compiler -std=gnu17" CFLAGS=-O0 > /dev/null
+# bash 5.2 has incomplete and missing declarations, which GCC refuses by default.
+./configure --quiet --without-bash-malloc --disable-nls CC="$compiler -std=gnu17 -fpermissive" CFLAGS=-O0 > /dev/null
 make --silent --jobs="$(nproc)" bash > /dev/null
 install --strip bash "$output/"
