@@ -8,7 +8,6 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
@@ -23,15 +22,11 @@ type Validator struct {
 
 // SetupWithManager registers the webhook at controller-runtime's default path, to which the construct Operator directs the API server.
 func (v *Validator) SetupWithManager(manager ctrl.Manager) error {
-	return ctrl.NewWebhookManagedBy(manager).For(&cachev1.Cache{}).WithValidator(v).Complete()
+	return ctrl.NewWebhookManagedBy(manager, &cachev1.Cache{}).WithValidator(v).Complete()
 }
 
 // ValidateCreate validates a new Cache. The webhook is only called for this operation.
-func (v *Validator) ValidateCreate(ctx context.Context, object runtime.Object) (admission.Warnings, error) {
-	cache, ok := object.(*cachev1.Cache)
-	if !ok {
-		return nil, fmt.Errorf("got a %T, expected a Cache", object)
-	}
+func (v *Validator) ValidateCreate(ctx context.Context, cache *cachev1.Cache) (admission.Warnings, error) {
 	for _, child := range []client.Object{&appsv1.Deployment{}, &corev1.Service{}} {
 		err := v.Get(ctx, client.ObjectKeyFromObject(cache), child)
 		if client.IgnoreNotFound(err) != nil {
@@ -45,12 +40,12 @@ func (v *Validator) ValidateCreate(ctx context.Context, object runtime.Object) (
 }
 
 // ValidateUpdate is never called.
-func (v *Validator) ValidateUpdate(context.Context, runtime.Object, runtime.Object) (admission.Warnings, error) {
+func (v *Validator) ValidateUpdate(context.Context, *cachev1.Cache, *cachev1.Cache) (admission.Warnings, error) {
 	return nil, nil
 }
 
 // ValidateDelete is never called.
-func (v *Validator) ValidateDelete(context.Context, runtime.Object) (admission.Warnings, error) {
+func (v *Validator) ValidateDelete(context.Context, *cachev1.Cache) (admission.Warnings, error) {
 	return nil, nil
 }
 
