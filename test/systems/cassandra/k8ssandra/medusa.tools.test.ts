@@ -149,7 +149,7 @@ describe('a restore', () => {
   test('runs in the setup Job before keyspaces and roles are created, and is no object that a GitOps tool could apply again', () => {
     const { find, objects } = declare({ restore });
     const [{ command, env }] = find('Job', 'users-setup').spec.template.spec.containers;
-    expect(command.join(' ')).toMatch(/restore\.py && .*contents\.py$/);
+    expect(command.join(' ')).toMatch(/restore\.py && .*contents\.py && exec .*record-data\.py$/);
     expect(env).toEqual(
       expect.arrayContaining([
         { name: 'SOURCE_PODS', value: 'old-old-' },
@@ -165,18 +165,23 @@ describe('the setup Job', () => {
   const back = { store: STORE, clusterName: 'users', before: '2026-12-25T10:00:00Z' };
 
   test.each<[string, Parameters<typeof declare>[0], string[], string[]]>([
-    ['without a store', {}, ['started', 'contents'], []],
-    ['with backups', { backup }, ['started', 'refuse-empty', 'contents'], ['medusabackups', 'medusatasks']],
+    ['without a store', {}, ['started', 'refuse-empty', 'contents', 'record-data'], []],
+    [
+      'with backups',
+      { backup },
+      ['started', 'refuse-empty', 'contents', 'record-data'],
+      ['medusabackups', 'medusatasks'],
+    ],
     [
       'with a trial restore',
       { restore: back },
-      ['started', 'restore', 'contents'],
+      ['started', 'restore', 'contents', 'record-data'],
       ['medusabackups', 'medusarestorejobs', 'medusatasks'],
     ],
     [
       'with an older backup of its own',
       { backup, restore: back },
-      ['started', 'restore', 'contents', 'record-restore'],
+      ['started', 'restore', 'contents', 'record-data', 'record-restore'],
       ['medusabackups', 'medusabackupjobs', 'medusarestorejobs', 'medusatasks'],
     ],
   ])('of a cluster %s has its steps and their permissions', (_, props, steps, resources) => {
