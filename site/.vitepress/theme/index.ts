@@ -1,9 +1,9 @@
 // VitePress' default theme, with diagrams and a search for whole questions.
 import { inBrowser, type SiteData, type Theme } from 'vitepress';
 import DefaultTheme from 'vitepress/theme';
-import { MINI_SEARCH } from '../search';
 import { holdAnchor } from './hold-anchor';
 import { MermaidDiagram } from './mermaid-diagram';
+import { MINI_SEARCH } from '../search';
 import './style.css';
 
 /** VitePress sends the functions of its configuration to the browser as text, without the code that they call. */

@@ -1,5 +1,5 @@
 // Draws a `mermaid` block in the browser. Only pages with a diagram load Mermaid.
-// eslint-disable-next-line import/no-unresolved -- Vite returns the address of the file, and doesn't spend a minute bundling it
+// Vite returns the address of the file, and doesn't spend a minute bundling it.
 import mermaidUrl from '@mermaid-js/tiny/dist/mermaid.tiny.js?url';
 import { useData } from 'vitepress';
 import { defineComponent, h, onMounted, ref, type VNode, watch } from 'vue';
