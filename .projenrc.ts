@@ -30,10 +30,10 @@ const project = new cdk8s.ConstructLibraryCdk8s({
   devDeps: [
     '@types/node@^26',
     'axe-core@^4', // checks the accessibility of the page of `survives`
-    'cdk8s-cli@^2',
+    'cdk8s-cli@2.207.60', // the last for that cdk8s
     'cdk8s-plus-27@^2.9.0',
     'cdk8s-plus-33@^2', // a later version, for tests; cdk8s-cli installs it too
-    'cdk8s@^2.70.0',
+    'cdk8s@2.70.106', // build/python.sh needs a version that PyPI has too
     'constructs@^10.3.0',
     'esbuild@^0.28', // the version of tsx
     'fast-check@^5',
@@ -72,6 +72,8 @@ const project = new cdk8s.ConstructLibraryCdk8s({
   ...RELEASE_OPTIONS,
 });
 
+// Its Java package needs the jsii-runtime of the same version, and Maven Central has no later one.
+project.addDevDeps('jsii-pacmak@1.140.0');
 // 1.13.0 lists platform packages that were never published, which `npm ci` refuses.
 project.package.addPackageResolutions('unrs-resolver@1.12.2');
 
