@@ -21,7 +21,7 @@ import { declaredBudgets } from '../../support/model/read/budgets';
 import { Inventory } from '../../support/model/read/inventory';
 import { selectorIndex } from '../../support/model/read/selectors';
 import { USE_CLAIM_ADVICE } from '../../support/model/read/storage';
-import { System, totalReplicas } from '../../support/model/system';
+import { PodSet, System, totalReplicas } from '../../support/model/system';
 import { Judgement, DecidingField } from '../../support/model/verdict';
 import { plural, kindAndName } from '../../support/model/words';
 import { reportProgress } from '../command/progress';
@@ -61,7 +61,9 @@ export interface PreparedSurvey extends FoundSystems {
 export function prepareSurvey(inventory: Inventory, assumesHealthy: boolean = true): PreparedSurvey {
   const found = findSystems(inventory);
   const select = selectorIndex(found.podSets);
-  const budgets = declaredBudgets(inventory, select);
+  // An export also has the PDB that an operator's pools already describe.
+  const guarded = new Set<PodSet>(found.systems.flatMap(({ pools }) => pools).filter((one) => one.budgets.length > 0));
+  const budgets = declaredBudgets(inventory, select, (pods, budget) => guarded.has(pods) && found.owned.has(budget));
   const surroundingsOf = ({ objects }: System): Surroundings => ({
     select: (selector) => select(objectNameOf(objects[0]).namespace, selector),
     budgets,

@@ -102,6 +102,26 @@ test('the datacenter that K8ssandra has made is no second system', () => {
 });
 
 test.each([
+  ['the PDB that cass-operator has made does not block', [{ kind: 'CassandraDatacenter', name: 'dc' }], false],
+  ["another PDB beside the operator's blocks", [], true],
+])('%s a drain', (_, ownerReferences, isBlocked) => {
+  const selector = { matchLabels: { 'cassandra.datastax.com/datacenter': 'dc' } };
+  const system = systemOf(
+    resource('k8ssandra.io/v1alpha1/K8ssandraCluster', 'db', {
+      cassandra: { datacenters: [{ metadata: { name: 'dc' }, size: 3 }] },
+    }),
+    resource(
+      'cassandra.datastax.com/v1beta1/CassandraDatacenter',
+      'dc',
+      { size: 3 },
+      { labels: { 'k8ssandra.io/cluster-name': 'db' } },
+    ),
+    resource('policy/v1/PodDisruptionBudget', 'dc-pdb', { selector, minAvailable: 2 }, { ownerReferences }),
+  );
+  expect(JSON.stringify(system.events).includes('2 PDBs select the same server')).toBe(isBlocked);
+});
+
+test.each([
   ['StatefulSet/db', exported(ETCD[0], { readyReplicas: 2 })],
   ['Cluster/db', cloudNativePg('False')],
 ])('if %s is not ready and the input has no Pods, the verdicts are unknown', (name, object) => {

@@ -20,6 +20,8 @@ export interface FoundSystems {
   /** The templates of all pods, also of those that belong to no system. Budgets and spread constraints count them. */
   readonly podSets: PodSet[];
   readonly unjudged: UnjudgedObject[];
+  /** The objects that operators have made for these systems. Only an export has some. */
+  readonly owned: ReadonlySet<KubeObject>;
 }
 
 export function findSystems(inventory: Inventory): FoundSystems {
@@ -50,8 +52,9 @@ export function findSystems(inventory: Inventory): FoundSystems {
     asMaps(at(object, 'metadata', 'ownerReferences')).some(({ kind, name }) =>
       owners.has(`${scalarText(kind)} ${objectNameOf(object).namespace} ${scalarText(name)}`),
     );
+  const owned = new Set(inventory.objects.filter(isOwned));
   const workloadPodSets = inventory.objects
-    .filter((object) => REPLICATED_KINDS.includes(groupKindOf(object)) && !isOwned(object))
+    .filter((object) => REPLICATED_KINDS.includes(groupKindOf(object)) && !owned.has(object))
     .map((object) => readPodSet(object, inventory))
     .filter(({ replicas }) => replicas !== 0);
   const servers = workloadPodSets.flatMap((template) => recognizeWorkload(template, inventory));
@@ -65,7 +68,8 @@ export function findSystems(inventory: Inventory): FoundSystems {
   return {
     systems,
     podSets: [...pools, ...workloadPodSets.filter(({ source }) => !known.has(source))],
-    unjudged: unjudgedObjects(inventory, new Set([...known, ...inventory.objects.filter(isOwned)])),
+    unjudged: unjudgedObjects(inventory, new Set([...known, ...owned])),
+    owned,
   };
 }
 

@@ -21,13 +21,22 @@ export function readBudget(source: KubeObject, path: string, spec: unknown, pods
   };
 }
 
-/** Returns the PodDisruptionBudgets of the input, by the pod sets that they select. */
-export function declaredBudgets(inventory: Inventory, select: SelectInNamespace): Map<PodSet, DisruptionBudget[]> {
+/**
+ * Returns the PodDisruptionBudgets of the input, by the pod sets that they select. It omits those that a pod set
+ * `alreadyHas`.
+ */
+export function declaredBudgets(
+  inventory: Inventory,
+  select: SelectInNamespace,
+  alreadyHas: (podSet: PodSet, budget: KubeObject) => boolean,
+): Map<PodSet, DisruptionBudget[]> {
   const budgetsByPodSet = new Map<PodSet, DisruptionBudget[]>();
   for (const object of inventory.ofKind('policy/PodDisruptionBudget')) {
     const selected = select(objectNameOf(object).namespace, at(object, 'spec', 'selector'));
     const budget = readBudget(object, 'spec', object.spec, totalReplicas(selected));
-    for (const template of selected) budgetsByPodSet.set(template, [...(budgetsByPodSet.get(template) ?? []), budget]);
+    for (const podSet of selected.filter((one) => !alreadyHas(one, object))) {
+      budgetsByPodSet.set(podSet, [...(budgetsByPodSet.get(podSet) ?? []), budget]);
+    }
   }
   return budgetsByPodSet;
 }
