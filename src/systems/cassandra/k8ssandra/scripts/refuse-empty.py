@@ -23,8 +23,8 @@ from common import PAUSE, config_map, configure_cqlsh, env, until
 def check_record():
     if config_map("GET", env["RECORD"]) is not None:
         sys.exit(
-            "the cluster is empty, but it had data. No user is created. Delete the cluster and bring its PVCs back, or add restore. "
-            f"To start empty on purpose, delete the ConfigMap {env['RECORD']}"
+            "the cluster is empty, but it had data. No user is created. Delete the cluster and its new PVCs, then bring the old PVCs back or add restore. "
+            f"To start empty on purpose, delete the ConfigMap {env['RECORD']} and this Job, and apply again"
         )
 
 

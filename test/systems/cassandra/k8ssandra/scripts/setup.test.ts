@@ -85,7 +85,7 @@ describe('a cluster with retained storage and without backups', () => {
 
   test('gets no users if it is empty and had data', () => {
     expect(run('refuse-empty.py', RECORDED, RETAINED).ending).toMatch(
-      /had data.*delete the ConfigMap users-initialized/,
+      /had data.*its new PVCs.*delete the ConfigMap users-initialized and this Job, and apply again/,
     );
   });
 
