@@ -5,6 +5,7 @@ import { formatMessage, refuse } from '../guarantees/message';
 import { addValidation } from '../guarantees/validation';
 import { PlainObject } from '../manifests/write/plain-object';
 import { CertificatePlan } from '../plan';
+import { orNone, withoutUndefined } from '../plan/absent';
 
 /**
  * An obsolete purpose (RFC 4945), with which TLS rejects a certificate. A certificate that names no purpose would be
@@ -79,7 +80,7 @@ export class WorkloadCertificates extends Construct {
         privateKey: { ...PRIVATE_KEY, rotationPolicy: 'Always' }, // explicit, because the default was Never before 1.18
         renewBefore: formatMinutes(this.props.certificates._lifetime.renewBefore),
         secretName: plan.secretName,
-        ...(plan.secretLabels && { secretTemplate: { labels: plan.secretLabels } }),
+        secretTemplate: orNone(withoutUndefined({ annotations: plan.secretAnnotations, labels: plan.secretLabels })),
         subject: {
           organizations: [plan.organization],
           ...(plan.unit !== undefined && { organizationalUnits: [plan.unit] }),

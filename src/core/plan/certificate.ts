@@ -9,6 +9,8 @@ export interface CertificatePlan {
   readonly secretName: string;
   /** Labels of the Secret, such as one by which an operator notices a renewal. */
   readonly secretLabels?: Record<string, string>;
+  /** Annotations of the Secret, for the same purpose. */
+  readonly secretAnnotations?: Record<string, string>;
   /** Common name of the subject, at most 64 characters. */
   readonly commonName: string;
   /** Organization of the subject. */

@@ -113,7 +113,13 @@ function certificatesForOperator(request: PlanRequest): CertificatePlan[] {
       combined: true,
     },
     // Only Medusa's probe checks the name. Reaper reads Java keystores with this password.
-    { ...clusterCertificate(request, MANAGEMENT, ['localhost']), keystorePassword: 'changeit' },
+    {
+      ...clusterCertificate(request, MANAGEMENT, ['localhost']),
+      keystorePassword: 'changeit',
+      // cass-operator gives up on a datacenter if this Secret is not issued yet. It tries again when a Secret with this
+      // annotation appears: SetupWithManager in cassandradatacenter_controller.go.
+      secretAnnotations: { 'cassandra.datastax.com/datacenter': name },
+    },
   ];
 }
 

@@ -239,3 +239,10 @@ test.each([true, false])('the setup Job records data only if the storage is reta
     includesRecord(find('Role', 'users-setup').rules),
   ]).toEqual([retain, retain, retain]);
 });
+
+test('the Secret of the management API wakes cass-operator if it is issued after the datacenter was created', () => {
+  const { find, spec } = declare();
+  expect(find('Certificate', 'users-management').spec.secretTemplate).toEqual({
+    annotations: { 'cassandra.datastax.com/datacenter': spec().cassandra.datacenters[0].metadata.name },
+  });
+});
