@@ -74,6 +74,8 @@ const project = new cdk8s.ConstructLibraryCdk8s({
 
 // Its Java package needs the jsii-runtime of the same version, and Maven Central has no later one.
 project.addDevDeps('jsii-pacmak@1.140.0');
+// That version prints a long warning on each run with Node.js 26.
+project.tasks.addEnvironment('JSII_SILENCE_WARNING_UNTESTED_NODE_VERSION', 'true');
 // 1.13.0 lists platform packages that were never published, which `npm ci` refuses.
 project.package.addPackageResolutions('unrs-resolver@1.12.2');
 
