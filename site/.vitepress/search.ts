@@ -30,6 +30,7 @@ const SYNONYMS = [
   'drain maintenance',
   'expire expiry expiration',
   'pool pooler',
+  'license licence',
   'lost lose loss gone',
 ].map((line) => line.split(' ').map(stemmer));
 

@@ -250,6 +250,9 @@ describe('the search', () => {
     ['change a password', 'tasks/credentials.html'],
     ['is my database healthy', 'commands/status.html'],
     ['how much does it cost', 'commands/access-cost-decide.html#estimate-the-monthly-cost'],
+    ['take over an existing Strimzi cluster', 'kafka/operators.html#take-over'],
+    ['adopt existing CloudNativePG cluster', 'postgresql/moving-in.html#take-over'],
+    ['tolerations nodeSelector', 'pods.html#choose-nodes'],
     ['pod is stuck in pending', 'troubleshooting.html#a-pod-is-pending'],
   ])('finds the page for "%s" first', async (query, answer) => {
     const [first] = await addresses(query);
