@@ -1,7 +1,7 @@
 import { IConstruct } from 'constructs';
 import { Renderer } from './renderer';
 import { warn } from '../core/guarantees/message';
-import { refuseUnlessAccepted } from '../core/guarantees/named-violations';
+import { acceptsRisk, refuseUnlessAccepted } from '../core/guarantees/named-violations';
 import { Rule } from '../core/guarantees/rule';
 import { memoize } from '../core/manifests/lookups';
 import { WorkloadPlan } from '../core/plan';
@@ -54,6 +54,9 @@ export function checkNeighbours(
     problem: `its ${deleter} may delete any pod and mount any Secret in ${namespaceName}, including those of ${others.map(({ node }) => node.path).join(', ')}, because Kubernetes can't limit these RBAC permissions to its own pods`,
     change: 'move it to a chart with another namespace, and write secretSync on the clusters that it uses',
   };
-  if (others.every((other) => developmentClusters.has(other))) warn('namespace/pod-deletion', problem);
-  else refuseUnlessAccepted(Rule.SECURITY_LEAST_PRIVILEGE, 'namespace', problem);
+  if (others.some((other) => !developmentClusters.has(other))) {
+    refuseUnlessAccepted(Rule.SECURITY_LEAST_PRIVILEGE, 'namespace', problem);
+  } else if (!acceptsRisk(Rule.SECURITY_LEAST_PRIVILEGE, scope, 'namespace')) {
+    warn('namespace/pod-deletion', problem);
+  }
 }

@@ -1,6 +1,6 @@
 import { App, Chart } from 'cdk8s';
 import { Secret } from 'cdk8s-plus-27';
-import { FlinkVersion, KafkaCluster, KafkaVersion, PostgresCluster, Risk, ServerCa } from '../../src';
+import { FlinkVersion, KafkaCluster, KafkaVersion, PostgresCluster, Risk, Rule, ServerCa } from '../../src';
 import { expectAcceptableError } from '../risks';
 import { processor } from '../systems/flink/operator/render/declare';
 import { events, OPERATOR, report, sessions, shop } from '../systems/spark/declare';
@@ -34,6 +34,13 @@ describe.each<[string, (chart: Chart, acceptedRisks?: Risk[]) => unknown]>([
     declare(chart);
     KafkaCluster.development(chart, 'events', { version: KafkaVersion.V4_3_1 });
     expect(namespaceWarnings(chart)).toEqual([expect.stringContaining('its driver may delete any pod')]);
+  });
+
+  test('gets no warning beside a cluster for development if it accepts the risk that production needs', () => {
+    const chart = shop();
+    declare(chart, [Risk.accept(Rule.SECURITY_LEAST_PRIVILEGE, 'one team owns both').limitedTo('namespace')]);
+    KafkaCluster.development(chart, 'events', { version: KafkaVersion.V4_3_1 });
+    expect(namespaceWarnings(chart)).toEqual([]);
   });
 });
 
