@@ -44,7 +44,8 @@ const KNOWN_ERRORS: readonly LogError[] = [
     nextStep:
       'correct the bucket of the store; create it only if it never had data, because an empty one restores nothing',
   },
-  { pattern: /OutOfMemoryError/, text: 'Java runs out of memory', nextStep: 'raise resources.memory' },
+  // not the option `-XX:+ExitOnOutOfMemoryError`, which servers log at their start
+  { pattern: /\bOutOfMemoryError/, text: 'Java runs out of memory', nextStep: 'raise resources.memory' },
   ...SYSTEM_ERRORS,
 ];
 

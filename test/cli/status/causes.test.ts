@@ -293,3 +293,15 @@ describe('in the shop,', () => {
     expect(cluster.afterPause).toHaveBeenCalledTimes(1);
   });
 });
+
+test.each([
+  ['INFO jvm.args = -Xmx512m, -XX:+ExitOnOutOfMemoryError', false],
+  ['Terminating due to java.lang.OutOfMemoryError: Java heap space', true],
+])('a member that is not Ready and logs "%s" lacks memory: %s', async (line, lacksMemory) => {
+  const cluster = clusterWith(KAFKA);
+  setContainer(cluster.find('Pod', 'events-broker-0'), { running: { startedAt: hoursAgo(1) } });
+  cluster.logs['events-broker-0'] = `${line}\n`;
+  const report = await statusOf(cluster);
+  expect(report).toContain('events-broker-0 runs, but is not Ready');
+  expect(report.includes('Java runs out of memory')).toBe(lacksMemory);
+});
