@@ -104,7 +104,7 @@ describe('the API server', () => {
       'an unknown field',
       { image: 'memcached', replica: 1 },
       /field not declared in schema|unknown field/,
-      /spec\.replica: .*Did you mean replicas/,
+      /spec\.replica: .*\n  fix: did you mean replicas/,
     ],
   ])('rejects %s, like the synthesis', async (_, spec, server, synth) => {
     expect(await tried(ground.api, cacheWith(spec))).toMatch(server);
