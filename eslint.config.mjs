@@ -15,7 +15,7 @@ const MEMBER_ORDER = [
 export default defineConfig(
   globalIgnores(['**/*.js', '**/*.d.ts', 'test/fixtures/released/']),
   {
-    files: ['**/*.ts', '**/page.mjs', '*.config.*', 'test/setup/*.cjs'],
+    files: ['**/*.ts', '**/page.mjs', '**/*.config.*', 'test/setup/*.cjs'],
     languageOptions: { parser },
     plugins: { '@typescript-eslint': typescript, 'import-x': importX },
     settings: {

@@ -34,7 +34,7 @@ async function main(): Promise<number> {
       const host = execFileSync('readlink', ['/proc/self/ns/pid'], { encoding: 'utf8' }).trim();
       console.log(`To use the cluster, run this in another shell as root: nsenter --all --target "$(lsns -t pid -n -o PID,NS | awk '$2 == ${host.replace(/\D/g, '')} { print $1 }')" -- bash
 then: alias kubectl='${cluster.kubectl} --kubeconfig=${cluster.admin}'
-or run a suite there: CONFORMANCE_RUN=${folder} npx jest --config conformance/jest.config.json --runInBand <file> -t <pattern>
+or run a suite there: CONFORMANCE_RUN=${folder} npx jest --config conformance/jest.config.cjs --runInBand <file> -t <pattern>
 Ctrl-C ends it.`);
       await new Promise(() => {});
     }

@@ -42,7 +42,7 @@ function runFiles(files: readonly string[]): Promise<number> {
       [
         path.join(root, 'node_modules/jest/bin/jest.js'),
         '--config',
-        path.join(__dirname, '../jest.config.json'),
+        path.join(__dirname, '../jest.config.cjs'),
         '--runInBand',
         '--verbose',
         ...(only ? [`--testNamePattern=${only}`] : []),
