@@ -30,7 +30,7 @@ const project = new cdk8s.ConstructLibraryCdk8s({
   devDeps: [
     '@types/node@^26',
     'axe-core@^4', // checks the accessibility of the page of `survives`
-    'cdk8s-cli@2.207.60', // the last for that cdk8s
+    'cdk8s-cli@2.207.60', // 2.207.105 needs a later cdk8s than the one below
     'cdk8s-plus-27@^2.9.0',
     'cdk8s-plus-33@^2', // a later version, for tests; cdk8s-cli installs it too
     'cdk8s@2.70.106', // build/python.sh needs a version that PyPI has too

@@ -4,7 +4,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-newest=cdk8s-plus-34==2.0.54 # the last for the versions of cdk8s and jsii in package.json
+newest=cdk8s-plus-34==2.0.54 # 2.0.66 conflicts with the versions in package.json
 version() { node -p "require('./node_modules/$1/package.json').version"; }
 requirements=("jsii==$(version jsii-pacmak)" "constructs==$(version constructs)" "cdk8s==$(version cdk8s)" "cdk8s-plus-27==$(version cdk8s-plus-27)" "$newest")
 
