@@ -26,6 +26,12 @@ export const CLUSTER_LOST_CLAIMS: readonly Claim[] = [
     [],
     'that disk is lost with the Kubernetes cluster, and its controller starts first: it waits for the others, and joins them',
   ),
+  kafka(
+    'kafka-no-broker-disks',
+    KEEPS,
+    [],
+    'the PVCs of all brokers are deleted: they wait, and `status` says why; after the commands of the manual, they take writes again',
+  ),
   ...[
     ['volume', 'a volume'],
     ['bucket', 'a bucket, and no volume remains'],

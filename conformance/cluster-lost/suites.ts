@@ -31,6 +31,8 @@ const suite = suiteFactory({
 export const CLUSTER_LOST_SUITES: readonly Suite[] = [
   suite('kafka', 'Kafka', {
     worlds: [THREE],
+    commands: ['status'],
+    absentSystems: ['cassandra', 'postgres', 'valkey'],
   }),
   suite('flink', 'Flink', {
     declared: () => [flink.LOST, flink.LOST_WITH_BUCKET].flatMap(declareStream),

@@ -33,4 +33,7 @@ describe('Kafka', () => {
 
   test('bootstraps no second quorum when the first disk is lost too', () =>
     record('kafka-no-first-disk', () => kafka.loseClusterAndFirstDisk(world)));
+
+  test('does not open empty when all brokers have lost their disks', () =>
+    record('kafka-no-broker-disks', () => kafka.loseAllBrokerDisks(cluster, world)));
 });

@@ -14,6 +14,8 @@ import { refuse } from '../../core/guarantees/message';
  *   With `firstNodePort` F, all brokers share F, and broker N has F + 1 + N.
  * - Certificates have the subject `CN=<id>-<component>,O=<ns>`, and those of users `CN=<user>,OU=<id>,O=<ns>`.
  * - A declared user has an ACL that denies Delete on the group `cdk8s-data.declared-user`.
+ * - The ConfigMap `<id>-initialized` records that a cluster with retained volumes has served. Its key `name` repeats
+ *   its name.
  * - On an existing cluster, the ConfigMap `<id>-kafka-created` lists the topics and ACLs that the Job has created.
  * - Strimzi's pods are `<id>-<id>-<component>-<node ID>`, with the PVCs `data-0-<pod>`. Confluent's are
  *   `<id>-<component>-<N>`, with `data0-<pod>`.
@@ -42,6 +44,11 @@ export const DATA_PATH = '/var/lib/kafka/data';
  * left the program.
  */
 export const MARK_GROUP = 'cdk8s-data.declared-user';
+
+/** Returns the name of the ConfigMap which records that the cluster had data. */
+export function initializedConfigMap(clusterName: string): string {
+  return `${clusterName}-initialized`;
+}
 
 /** The user ID of the official image. */
 export const KAFKA_USER = 1000;

@@ -12,6 +12,7 @@ import { OLDEST_METADATA } from './kafka-version';
 import { agentSetup, monitoring } from './monitoring/watching';
 import { OPERATIONS } from './operations';
 import { checkAddedListeners, listenerEndpoints, listenerPort } from './server/added-listeners';
+import { recordMounts } from './server/empty-volumes';
 import { checkKafkaImage } from './server/image';
 import { clientEndpoints, QUORUM_LISTENER } from './server/listeners';
 import { ResolvedCluster, memberComponent, MemberGroup } from './server/members';
@@ -29,7 +30,7 @@ import {
 } from './settings/replication';
 import { checkBrokerConfig, commonSettings, providerSettings, RACK_SETTINGS } from './settings/settings';
 import { resolveDrainingBrokers, rebalanceTask, resolveRebalanceSpeed } from './setup/rebalance';
-import { featuresTask } from './setup/tasks';
+import { featuresTask, recordTask } from './setup/tasks';
 import { refuse } from '../../core/guarantees/message';
 import { withJmxExporter } from '../../core/metrics/jmx-exporter';
 import {
@@ -109,6 +110,7 @@ export class KafkaEngine implements LibraryEngine<KafkaOptions> {
       configTask(taskContext, brokerSettings),
       featuresTask(taskContext, cluster.metadataVersion),
       rebalanceTask(taskContext, request.replicas, draining, rebalanceSpeed),
+      ...(members.some((group) => recordMounts(request, group).length > 0) ? [recordTask(taskContext)] : []),
     ];
     const { metrics } = request;
     const builtinOptions = BUILTIN_OPTIONS.filter((option) => options[option] !== undefined);

@@ -123,6 +123,8 @@ const EXPORTS = NAMES.flatMap((example) =>
 const instanceOf = ({ metadata }: KubeObject) => metadata.labels?.['app.kubernetes.io/instance'];
 
 function findReason(object: KubeObject): string | undefined {
+  const tasks = object.kind === 'Job' ? object.spec.template.spec.containers[0].command?.slice(2) : [];
+  if (String(tasks) === 'record') return "it has completed, and Strimzi's members read only its record";
   return UNAFFECTED.find(([role]) => role.test(roleOf(object)))?.[1];
 }
 

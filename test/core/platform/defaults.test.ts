@@ -131,11 +131,11 @@ describe('the resources of operators', () => {
   const volume = { name: 'pods-mount-0', configMap: { name: 'ca' } };
   const mount = { name: 'pods-mount-0', mountPath: '/mnt/ca', readOnly: true };
   const container = { env: [TOKEN_RENDERED], volumeMounts: [mount] };
-  /** Kafka's members also have the check for free space. */
+  /** Kafka's members also have the checks for full and empty volumes. */
   const ofKafka = {
-    env: [{ name: 'BASH_ENV' }],
-    volumes: [volume, { configMap: { name: 'events-free-space' } }],
-    volumeMounts: [mount, { mountPath: '/mnt/cdk8s-data/free-space' }],
+    env: [{ name: 'BASH_ENV' }, { name: 'CDK8S_DATA_BROKERS' }],
+    volumes: [volume, { configMap: { name: 'events-start-checks' } }, { configMap: { name: 'events-initialized' } }],
+    volumeMounts: [mount, { mountPath: '/mnt/cdk8s-data/start-checks' }, { mountPath: '/mnt/cdk8s-data/initialized' }],
   };
 
   test("Strimzi's helpers get the variables and files of the platform, but not those for the brokers", () => {

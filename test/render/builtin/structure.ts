@@ -290,6 +290,8 @@ function references(world: World): void {
       (object) =>
         object.kind === 'Certificate' && object.metadata.namespace === namespace && object.spec.secretName === name,
     );
+  const isWrittenByJob = ({ name, optional }: any) =>
+    optional && owners.flatMap(containers).some(({ env = [] }) => env.some(({ value }: any) => value === name));
   for (const pods of owners) {
     const { object, namespace, spec } = pods;
     const secret = (name: string) => {
@@ -312,7 +314,8 @@ function references(world: World): void {
     const keys = (source: any) => (source.items ?? []).map((item: any) => item.key);
     for (const volume of spec.volumes ?? []) {
       for (const source of [volume, ...(volume.projected?.sources ?? [])]) {
-        if (source.configMap) config(source.configMap.name, keys(source.configMap));
+        if (source.configMap && !isWrittenByJob(source.configMap))
+          config(source.configMap.name, keys(source.configMap));
         if (source.secret) secret(source.secret.secretName ?? source.secret.name);
       }
       const claim = volume.persistentVolumeClaim?.claimName;

@@ -5,7 +5,7 @@ import { basename } from 'path';
 const SERVER_SCRIPTS = [
   /render\/builtin\/scripts\/(kube-api|prepare|prepare-voter)\.sh$/,
   /workloads\/cluster\/scripts\/member\.sh$/,
-  /kafka\/scripts\/(alive|external|free-space|kafka-member|ready|renew|start|start-watched|stop)\.sh$/,
+  /kafka\/scripts\/(alive|empty-volume|external|free-space|kafka-member|ready|renew|start|start-watched|stop)\.sh$/,
   /postgresql\/scripts\/(alive|ready|start|stop)\.sh$/,
   /valkey\/scripts\/(alive|busy-loop|common|empty-volume|late-failover|proxy|proxy-state|ready|repair-aof|sentinel|server|stop)\.sh$/,
   /cassandra\/scripts\/(common|member)\.py$/,

@@ -1,4 +1,6 @@
 // Tests the loss of the Kubernetes cluster, after which the same manifests are applied to the same volumes.
+import { expectRecord, expectWaiting, permitEmptyStart } from './empty-volumes';
+import { LocalCluster } from '../../../harness/cluster/cluster';
 import { expected } from '../../../harness/guarantees/broken';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { loseClaim, loseObjects } from '../../../harness/lost-cluster';
@@ -85,6 +87,22 @@ export async function loseClusterAndFirstDisk(world: KafkaWorld): Promise<Figure
   expected(log.includes('founder: no'), `the controller with the empty disk bootstraps a second quorum: ${log}`);
   await world.allReady();
   return nothingLost(world);
+}
+
+/** The brokers must not open their partitions empty, until a person permits it as the manual says. */
+export async function loseAllBrokerDisks(cluster: LocalCluster, world: KafkaWorld): Promise<Figures> {
+  const { api, namespace } = world;
+  await world.jobDone();
+  const brokers = await world.members('broker');
+  const claimsGone = brokers.map(({ metadata }) => loseClaim(api, namespace, `data-${metadata.name}`));
+  for (const pod of brokers) await api.delete(pod, { gracePeriodSeconds: 0 });
+  await Promise.all(claimsGone);
+  const figures = await expectWaiting(cluster, world.pods('broker'), brokers.length);
+  await permitEmptyStart(cluster, namespace);
+  const back = await seconds(() => world.apply().then(() => world.allReady()));
+  await world.writer.allPartitionsGoOn(300);
+  await expectRecord(cluster, namespace);
+  return { ...figures, back };
 }
 
 /** Waits until the log of the init container matches, and returns it. */

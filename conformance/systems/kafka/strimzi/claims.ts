@@ -95,7 +95,7 @@ export const STRIMZI_CLAIMS: readonly Claim[] = [
   ),
   options('deleted-cluster', DERIVED, [], 'the commands of the manual delete the removed cluster, and leave its PVC'),
 
-  retain('install', DERIVED, [], 'a broker and a controller start, and two topics get records'),
+  retain('install', DERIVED, [], 'a broker and three controllers start, and two topics get records'),
   retain(
     'pruned-topic',
     KEEPS,
@@ -107,6 +107,19 @@ export const STRIMZI_CLAIMS: readonly Claim[] = [
     KEEPS,
     [Rule.STORAGE_DURABLE],
     'after `kubectl delete -f` and an apply, the cluster has its ID, its CA and all records',
+  ),
+  retain('controller-disk', KEEPS, [], 'a controller gets a new PVC, and joins the others'),
+  retain(
+    'no-disks',
+    KEEPS,
+    [],
+    'the cluster and all PVCs are deleted, and applied again: the members wait, and `status` says why; with the former files, all records are back',
+  ),
+  retain(
+    'broker-disk',
+    KEEPS,
+    [],
+    'the only broker gets a new PVC, and waits; after the commands of the manual, it takes writes again',
   ),
   retain('uninstalled', DERIVED, [], 'the commands of the manual delete the running cluster, and leave its PVCs'),
 ];

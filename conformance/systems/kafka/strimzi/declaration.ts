@@ -30,7 +30,7 @@ export interface StrimziDeclaration {
   /** Whether the topics `team-notes` and `team-drafts` are removed. Only the second has `RemovalPolicy.DESTROY`. */
   readonly lacksTopics?: boolean;
   readonly lacksLegacyUser?: boolean;
-  /** Whether the cluster has its default settings, which delete no topic, and a separate controller. */
+  /** Whether the cluster has its default settings, which delete no topic, and three separate controllers. */
   readonly hasDefaults?: boolean;
 }
 
@@ -58,7 +58,7 @@ export function declare({ hasListeners, lacksTopics, lacksLegacyUser, hasDefault
       watches: [NAMESPACE],
     }),
     combined: !hasDefaults,
-    ...(!hasDefaults && { config: { 'delete.topic.enable': 'true' } }),
+    ...(hasDefaults ? { controllers: 3 } : { config: { 'delete.topic.enable': 'true' } }),
     resources: { memory: { request: Size.mebibytes(768), limit: Size.gibibytes(1) } },
     pods: { nodeAffinity: [{ key: 'kubernetes.io/hostname', operator: 'In', values: [NODE] }] },
     ...(hasListeners && LISTENER_PROPS),

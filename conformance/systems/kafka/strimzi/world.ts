@@ -42,7 +42,7 @@ export class StrimziWorld {
   }
 
   public broker(): Promise<KubeObject> {
-    return this.readyPod(`strimzi.io/name=${CLUSTER}-kafka`);
+    return this.readyPod(`strimzi.io/name=${CLUSTER}-kafka,strimzi.io/broker-role=true`);
   }
 
   /** Runs a script in a client's pod, with Kafka's tools on its path. */

@@ -36,6 +36,16 @@ export const KAFKA_SUPPORT: SystemSupport = {
       compare: kafkaConnectChanges,
     },
   },
+  logErrors: [
+    {
+      // empty-volume.sh
+      pattern: /^waiting: this volume is empty, .* but the cluster had data/,
+      isWait: true,
+      text: 'its volume is empty, and too few members with the data run',
+      nextStep: 'see docs/kafka/changes.md#recover-from-the-loss-of-all-volumes',
+      isRootCause: true,
+    },
+  ],
   usageReaders: KAFKA_USAGE,
   profiles: [KAFKA_PROFILE],
   // in this library and the official image, in older images of Bitnami, and in some charts

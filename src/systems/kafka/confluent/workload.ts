@@ -1,18 +1,15 @@
 import { Construct } from 'constructs';
 import { confluentCluster } from './render/cluster';
 import { toolsImage } from './render/images';
-import { PORTS } from './render/listeners';
+import { internalBootstrap } from './render/listeners';
 import { ConfluentInstallation, keepsMembers } from './render/member';
 import { podConnections } from './render/network-policy';
 import { topicResource } from './render/topics';
 import { refuse } from '../../../core/guarantees/message';
 import { Credentials, Duty, PrincipalPlan, TaskPlan, WorkloadPlan } from '../../../core/plan';
-import { dnsName } from '../../../core/platform/network';
 import { CustomWorkload, OperatorBehavior } from '../../../operators/custom-resources/custom-workload';
 import { FreeFields } from '../../../operators/custom-resources/field-decisions';
 import { withPruneProtection } from '../../../operators/custom-resources/prune-protection';
-import { headlessDnsName } from '../../../workloads/cluster/members/addresses';
-import { BROKER } from '../identity';
 import { checkRemovalPolicy } from '../server/kept-topics';
 
 const FREE_MEMBER_FIELDS = { free: ['configOverrides.log4j', 'configOverrides.log4j2', 'mountedSecrets'] };
@@ -35,7 +32,7 @@ export class ConfluentWorkload extends CustomWorkload {
   constructor(scope: Construct, plan: WorkloadPlan, operator: ConfluentInstallation) {
     const { path } = scope.node;
     const image = toolsImage(plan);
-    const bootstrap = `${dnsName(plan.site, headlessDnsName(plan, BROKER))}:${PORTS.internal}`;
+    const bootstrap = internalBootstrap(plan);
     const task = (planned: TaskPlan): TaskPlan => ({
       ...planned,
       image,

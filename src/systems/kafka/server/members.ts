@@ -1,3 +1,4 @@
+import { recordMounts } from './empty-volumes';
 import {
   brokerListeners,
   brokerPorts,
@@ -19,6 +20,7 @@ import {
   UpdateStrategy,
   PortPlan,
 } from '../../../core/plan';
+import { orNone } from '../../../core/plan/absent';
 import { dnsName } from '../../../core/platform/network';
 import { propertiesFile } from '../../../core/props/properties-file';
 import { tlsSecretName } from '../../../workloads/cluster/clients/credentials';
@@ -136,6 +138,7 @@ export function memberComponent(cluster: ResolvedCluster, group: MemberGroup): C
         'kafka-member.sh',
         'start.sh',
         'free-space.sh',
+        'empty-volume.sh',
         'alive.sh',
         'ready.sh',
         'stop.sh',
@@ -150,6 +153,7 @@ export function memberComponent(cluster: ResolvedCluster, group: MemberGroup): C
     runPath: RUN_PATH,
     temporaryBytes: MEMBER_TMP_BYTES,
     volumes: [dataVolume(DATA_PATH, group.storage)],
+    configMaps: orNone(recordMounts(request, group)),
     secrets: plaintext
       ? []
       : [

@@ -2,9 +2,10 @@ import { withKafkactl } from './kafkactl';
 import { Duty, FilePlan, SecretMountPlan, SitePlan, TaskPlan, TaskKind } from '../../../core/plan';
 import { dnsName } from '../../../core/platform/network';
 import { contentHash } from '../../../render/builtin/content-hash';
+import { OPENSSL_API_SCRIPT } from '../../../render/builtin/tasks/replace-jobs';
 import { CertificateOwner, tlsSecretName } from '../../../workloads/cluster/clients/credentials';
 import { headlessDnsName } from '../../../workloads/cluster/members/addresses';
-import { BROKER, KAFKA_USER, MARK_GROUP } from '../identity';
+import { BROKER, initializedConfigMap, KAFKA_USER, MARK_GROUP } from '../identity';
 import { KafkaTopic } from '../kafka-topic';
 import { KafkaUser } from '../kafka-user';
 import { commonScript, script } from '../scripts';
@@ -34,6 +35,7 @@ const SHARED_JOB_NAME = 'sync';
  * topics needs a heap of 280 MB and 340 MB in total. With 230 MB it runs out of memory (measured with 4.3.1).
  */
 const TASK_MEMORY_BYTES = 512 * 1024 * 1024;
+const RECORD_MEMORY_BYTES = 64 * 1024 * 1024;
 /**
  * The CPU request of a task. Each tool starts a JVM, which takes 2 s of a core. Without a request, calls took 40 to 60
  * s and timed out on two cores that were busy with six members (observed).
@@ -200,4 +202,20 @@ export function joinLines(records: string[]): string {
 /** The Job that raises the metadata version and the features of a release, when all members support them. */
 export function featuresTask(context: TaskContext, metadataVersion: string): TaskPlan {
   return newestOnlyTask(context, 'features', Duty.STATE_VERSION, { METADATA_VERSION: metadataVersion });
+}
+
+/** Records that the cluster has served. It starts no JVM, and no operator does it. */
+export function recordTask({ name, image }: TaskContext): TaskPlan {
+  const record = initializedConfigMap(name);
+  return {
+    ...toolTask('record', image, { INITIALIZED_MAP: record, SERVICE: name }, []),
+    files: [OPENSSL_API_SCRIPT, script('record.sh')],
+    memoryBytes: RECORD_MEMORY_BYTES,
+    permissions: [
+      // `create` can't be limited to a name
+      { apiGroup: '', resource: 'configmaps', verbs: ['create'] },
+      { apiGroup: '', resource: 'configmaps', verbs: ['get'], resourceNames: [record] },
+      { apiGroup: 'discovery.k8s.io', resource: 'endpointslices', verbs: ['list'] },
+    ],
+  };
 }

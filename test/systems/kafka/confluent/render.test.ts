@@ -9,7 +9,7 @@ describe('the Job', () => {
   cluster.revoke('User:CN=former,OU=events,O=orders');
 
   test('sets ACLs and settings, and leaves features and partitions alone', () => {
-    expect(job().spec.containers[0].command.slice(2)).toEqual(['users', 'config']);
+    expect(job().spec.containers[0].command.slice(2)).toEqual(['users', 'config', 'record']);
     expect(variablesOf(job()).REVOKED).toContain('CN=former');
   });
 
@@ -51,6 +51,7 @@ describe('the Job', () => {
       'live-settings.txt',
       'member.sh',
       'openssl-api.sh',
+      'record.sh',
       'replace-jobs.sh',
       'task.sh',
       'tasks.sh',
@@ -140,7 +141,11 @@ test('additions to pods become fields of the CRD', () => {
   }).brokers();
   expect(spec.image.pullSecretRef).toEqual(['mirror']);
   expect(spec.podTemplate).toMatchObject({
-    envVars: [{ name: 'BASH_ENV' }, { name: 'TZ', value: 'UTC' }],
+    envVars: [
+      { name: 'BASH_ENV' },
+      { name: 'CDK8S_DATA_BROKERS', value: 'events-broker.orders.svc:9071' },
+      { name: 'TZ', value: 'UTC' },
+    ],
     labels: { team: 'shop' },
   });
   const [{ matchExpressions }] =

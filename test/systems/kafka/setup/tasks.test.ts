@@ -73,7 +73,15 @@ test('revocations run first, and passwords last', () => {
     cluster.addTopic('orders', { partitions: 1 });
     cluster.addUser('shop', { authentication: KafkaAuthentication.scram() });
   });
-  expect(pod.containers[0].command.slice(2)).toEqual(['users', 'topics', 'config', 'features', 'rebalance', 'logins']);
+  expect(pod.containers[0].command.slice(2)).toEqual([
+    'users',
+    'topics',
+    'config',
+    'features',
+    'record',
+    'rebalance',
+    'logins',
+  ]);
 });
 
 test('each password has an optional volume with a valid name, also if long user names differ only at the end', () => {

@@ -18,7 +18,8 @@ describe('Kafka Connect on Strimzi', () => {
         offsetStorageTopic: 'connect-offset',
       },
     });
-    expect(objects.filter(({ kind }) => /Job|Deployment/.test(kind))).toEqual([]);
+    const workloads = objects.filter(({ kind }) => /Job|Deployment/.test(kind));
+    expect(workloads.map(({ metadata }) => metadata.name)).toEqual([expect.stringMatching(/^events-sync-/)]);
     expect(find('NetworkPolicy', 'events-client-connect').spec.ingress[0].from[0].podSelector.matchLabels).toEqual({
       'strimzi.io/cluster': 'connect',
       'strimzi.io/kind': 'KafkaConnect',

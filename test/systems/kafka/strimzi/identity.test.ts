@@ -11,7 +11,7 @@ test('the objects of a Kafka cluster on Strimzi keep their names', () => {
   cluster.addUser('web');
   cluster.addUser('report', { authentication: KafkaAuthentication.scram() });
   expect(objects().map(({ kind, metadata: { name, namespace } }) => `${kind} ${namespace}/${name}`)).toEqual([
-    'ConfigMap orders/events-free-space',
+    'ConfigMap orders/events-start-checks',
     'KafkaNodePool orders/events-controller',
     'KafkaNodePool orders/events-broker',
     'KafkaRebalance orders/events-scaling',
@@ -20,6 +20,8 @@ test('the objects of a Kafka cluster on Strimzi keep their names', () => {
     'ConfigMap orders/events-metrics',
     'PodMonitor orders/events',
     'PrometheusRule orders/events',
+    ...['ServiceAccount', 'Role', 'RoleBinding', 'NetworkPolicy'].map((kind) => `${kind} orders/events-sync`),
+    ...['ConfigMap', 'Job'].map((kind) => expect.stringMatching(`^${kind} orders/events-sync-`)),
     'ConfigMap orders/events-kafka-access-record',
     'KafkaTopic orders/events-orders',
     'KafkaTopic orders/events-order-lines-858a79f6',

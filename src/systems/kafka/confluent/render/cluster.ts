@@ -11,7 +11,7 @@ import { partName, serviceAccountName } from '../../../../render/builtin/names';
 import { clientServices } from '../../../../render/builtin/networking/service';
 import { componentRoles } from '../../../../render/builtin/rbac/role';
 import { BROKER, CONTROLLER } from '../../identity';
-import { freeSpaceScripts } from '../../server/full-volumes';
+import { startChecks } from '../../server/start-checks';
 import { CLIENTS_LISTENER } from '../../server/listeners';
 
 /** The brokers' init container reads its pod, and the zone of its node. The operator's chart does not grant this. */
@@ -33,7 +33,7 @@ export function confluentCluster(path: string, plan: WorkloadPlan, operator: Con
     })),
     ...(hasRacks(plan) ? componentRoles(plan, { ...brokers, permissions: RACK_PERMISSIONS }) : []),
     confluentNetworkPolicy(plan, operator.namespaceName),
-    freeSpaceScripts(plan),
+    startChecks(plan),
   ];
   return [
     ...neededByMembers.map(protect),

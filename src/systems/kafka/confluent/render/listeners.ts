@@ -1,5 +1,7 @@
 import { Fields } from '../../../../core/manifests/value';
 import { WorkloadPlan } from '../../../../core/plan';
+import { dnsName } from '../../../../core/platform/network';
+import { headlessDnsName } from '../../../../workloads/cluster/members/addresses';
 import { BROKER } from '../../identity';
 
 /**
@@ -7,6 +9,11 @@ import { BROKER } from '../../identity';
  * `externalAccess` it advertises the DNS names of the pods, so it serves clients inside the Kubernetes cluster.
  */
 export const PORTS = { external: 9092, internal: 9071, rest: 8090, metrics: 7778 };
+
+/** Returns the address of all brokers, Ready or not, for the cluster's own pods. */
+export function internalBootstrap(plan: WorkloadPlan): string {
+  return `${dnsName(plan.site, headlessDnsName(plan, BROKER))}:${PORTS.internal}`;
+}
 
 /** Whether connections use mutual TLS. Otherwise the cluster is declared as plaintext. */
 export function usesMutualTls({ certificates }: WorkloadPlan): boolean {

@@ -1,5 +1,5 @@
 import { memberImages } from './images';
-import { usesMutualTls, PORTS, certificateSecretName } from './listeners';
+import { internalBootstrap, usesMutualTls, PORTS, certificateSecretName } from './listeners';
 import { exporterSpec } from './monitoring';
 import { serverSettings } from './settings';
 import type * as k8s from '../../../../core/manifests/k8s';
@@ -21,7 +21,7 @@ import { mergePodAnnotations, mergePodLabels, podSpecAdditions } from '../../../
 import { podSecurity } from '../../../../render/builtin/pods/pod-security';
 import { byteQuantity } from '../../../../render/builtin/quantity';
 import { addedMounts, addedVolumes } from '../../../../render/builtin/volumes/pod-mounts';
-import { withFreeSpaceScripts } from '../../server/full-volumes';
+import { withStartChecks } from '../../server/start-checks';
 import { certificatePrincipal } from '../../server/subjects';
 import { GROUP } from '../release';
 
@@ -54,7 +54,7 @@ export function memberResource(
     replicas,
     resources: { heapBytes },
   } = component;
-  const pod = withFreeSpaceScripts(path, plan, component.pod);
+  const pod = withStartChecks(path, plan, component, internalBootstrap(plan));
   const [volume] = component.volumes!;
   const storageClass = volume.storageClass ?? plan.site.storageClass;
   const pdb = plan.pdbs.find(({ components }) => components.includes(name));

@@ -9,7 +9,7 @@ import { WorkloadPlan } from '../../../../core/plan';
 import { retainsData, withPruneProtection } from '../../../../operators/custom-resources/prune-protection';
 import { Manifest } from '../../../../render/builtin/manifest';
 import { clientServices } from '../../../../render/builtin/networking/service';
-import { freeSpaceScripts } from '../../server/full-volumes';
+import { startChecks } from '../../server/start-checks';
 import { STRIMZI_CLUSTER_LABEL } from '../identity';
 
 /**
@@ -30,7 +30,7 @@ export function strimziCluster(
   // NetworkPolicy.
   const protect = (manifest: Manifest) => withPruneProtection(retainsData(plan), manifest);
   return [
-    ...[freeSpaceScripts(plan), ...pools].map(protect),
+    ...[startChecks(plan), ...pools].map(protect),
     ...(hasCruiseControl(plan) ? rebalanceTemplate(plan) : []),
     protect(kafkaResource(path, version, plan, pools, topicCopies)),
     ...clientServices(plan).map((service) => withBrokerSelector(plan, service)),

@@ -1,5 +1,6 @@
 import { refuse } from '../../../../core/guarantees/message';
 import { WorkloadPlan } from '../../../../core/plan';
+import { dnsName } from '../../../../core/platform/network';
 import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
 import { STRIMZI_CLUSTER_LABEL } from '../identity';
 
@@ -42,6 +43,11 @@ export function poolName(plan: WorkloadPlan, component: string): string {
 /** Returns the selector of a component's pods. */
 export function poolSelector(plan: WorkloadPlan, component: string): Record<string, string> {
   return { [STRIMZI_CLUSTER_LABEL]: plan.name, 'strimzi.io/pool-name': poolName(plan, component) };
+}
+
+/** Returns the headless Service of all nodes, with the port on which only brokers listen: KafkaCluster.java. */
+export function replicationAddress({ name, namespaceName, site }: WorkloadPlan): string {
+  return `${dnsName(site, `${name}-kafka-brokers.${namespaceName}.svc`)}:9091`;
 }
 
 /** Returns the name of a user's object, which is also the name of its Secret and its name in Kafka. */

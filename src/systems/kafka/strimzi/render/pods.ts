@@ -1,5 +1,5 @@
 import { strimziScrapeAnnotations } from './metrics';
-import { poolSelector } from './names';
+import { poolSelector, replicationAddress } from './names';
 import { refuse } from '../../../../core/guarantees/message';
 import type * as k8s from '../../../../core/manifests/k8s';
 import { ComponentPlan, PodOptions, SitePlan, WorkloadPlan } from '../../../../core/plan';
@@ -19,7 +19,7 @@ import {
   MountLimit,
   withSupportedMounts,
 } from '../../../../render/builtin/volumes/pod-mounts';
-import { withFreeSpaceScripts } from '../../server/full-volumes';
+import { withStartChecks } from '../../server/start-checks';
 
 /** Strimzi's templates have some of the fields of a pod and of a container. */
 type PodTemplate = { metadata?: k8s.ObjectMeta } & Pick<
@@ -110,7 +110,7 @@ export function nodePoolTemplate(
   scales: boolean,
 ): { pod: PodTemplate; kafkaContainer: ContainerTemplate; initContainer: ContainerTemplate } {
   const { termination } = component;
-  const pod = withFreeSpaceScripts(path, plan, component.pod);
+  const pod = withStartChecks(path, plan, component, replicationAddress(plan));
   checkPodAdditions(path, component);
   const labels = poolSelector(plan, component.name);
   return {

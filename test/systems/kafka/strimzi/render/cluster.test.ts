@@ -21,12 +21,14 @@ describe('a Kafka cluster on Strimzi', () => {
         .objects()
         .map(({ kind, metadata: { name } }) => `${kind} ${name}`),
     ).toEqual([
-      'ConfigMap events-free-space',
+      'ConfigMap events-start-checks',
       'KafkaNodePool events-controller',
       'KafkaNodePool events-broker',
       'KafkaRebalance events-scaling',
       'Kafka events',
       'Service events',
+      ...['ServiceAccount', 'Role', 'RoleBinding', 'NetworkPolicy'].map((kind) => `${kind} events-sync`),
+      ...['ConfigMap', 'Job'].map((kind) => expect.stringMatching(`^${kind} events-sync-`)),
       'ConfigMap events-kafka-access-record',
     ]);
   });
@@ -160,7 +162,11 @@ describe('a Kafka cluster on Strimzi', () => {
         ],
       },
     ]);
-    expect(kafkaContainer.env).toEqual([expect.objectContaining({ name: 'BASH_ENV' }), { name: 'TZ', value: 'UTC' }]);
+    expect(kafkaContainer.env).toEqual([
+      expect.objectContaining({ name: 'BASH_ENV' }),
+      { name: 'CDK8S_DATA_BROKERS', value: 'events-kafka-brokers.orders.svc:9091' },
+      { name: 'TZ', value: 'UTC' },
+    ]);
     const { entityOperator, cruiseControl } = object('Kafka', 'events').spec;
     for (const helper of [entityOperator.template.pod, cruiseControl.template.pod]) {
       expect(helper).toMatchObject({ priorityClassName: 'high', imagePullSecrets: [{ name: 'pull' }] });

@@ -103,7 +103,8 @@ test('Strimzi creates a password, or reads it from the given Secret', () => {
     type: 'scram-sha-512',
     password: { valueFrom: { secretKeyRef: { name: 'mine', key: 'password' } } },
   });
-  expect(objects().map(({ kind }) => kind)).not.toContain('Job');
+  const jobs = objects().filter(({ kind }) => kind === 'Job');
+  expect(jobs.map(({ spec }) => spec.template.spec.containers[0].command.slice(2))).toEqual([['record']]);
 });
 
 test.each([

@@ -28,8 +28,8 @@ describe.each([
       const mount = volumeMounts.find(({ mountPath }: any) => mountPath === folder);
       const { configMap } = volumes.find(({ name }: any) => name === mount.name);
       const { data, metadata } = objects.find((object) => object.metadata.name === configMap.name);
-      expect(Object.keys(data)).toEqual(['free-space.sh', file]);
-      expect(volumeMounts).toHaveLength(2);
+      expect(Object.keys(data)).toEqual(['empty-volume.sh', 'free-space.sh', file]);
+      expect(volumeMounts).toHaveLength(3);
       // A removed cluster keeps running, and its pods need the ConfigMap.
       expect(JSON.stringify(metadata)).toContain('Prune=false');
     }

@@ -1,0 +1,60 @@
+# shellcheck shell=bash
+# Keeps a Kafka cluster that had data from opening empty. start.sh sources this file, and so does operator-hook.sh with an operator.
+#
+# Guarantees:
+# - Once record.sh has recorded the cluster, a member with an empty volume starts only beside members that run, from which it can copy.
+#   Those had data, or have started by the same rule.
+# - Until then the container keeps running, and the server starts without a back-off when they run, or when the record is deleted.
+# - A member that has run on its volume never waits.
+#
+# Environment: RECORD_DIR, the optional mount of the record; MEMBER_DIR.
+
+: "${RECORD_DIR:=/mnt/cdk8s-data/initialized}"
+readonly PEER_PAUSE_SECONDS=5
+
+# has_run FOLDER...: whether one of the log directories has a metadata log. The formatter creates no segment of it.
+has_run() {
+  local folder
+  for folder; do
+    if compgen -G "$folder/__cluster_metadata-0/*.log" > /dev/null; then
+      return 0
+    fi
+  done
+  return 1
+}
+
+# count_listening HOST:PORT...: a name with several addresses counts once, if any of them accepts a connection.
+count_listening() {
+  local address count=0
+  for address; do
+    if timeout 5 bash -c ': > "/dev/tcp/${1%:*}/${1##*:}"' - "$address" 2> /dev/null; then
+      count=$((count + 1))
+    fi
+  done
+  echo "$count"
+}
+
+# wait_for_peers REASON NEEDED HOST:PORT...: the readiness probe reports the line, and `cdk8s-data status` recognizes it in the log.
+wait_for_peers() {
+  local reason=$1 needed=$2 record logged=''
+  shift 2
+  while record=$(cat "$RECORD_DIR/name" 2> /dev/null) && (($(count_listening "$@") < needed)); do
+    if [ -z "$logged" ]; then
+      echo "waiting: this volume is empty, and $reason, but the cluster had data (ConfigMap $record)." \
+        'See docs/kafka/changes.md#recover-from-the-loss-of-all-volumes' | tee "$MEMBER_DIR/volume-problem"
+      logged=yes
+    fi
+    sleep "$PEER_PAUSE_SECONDS"
+  done
+  rm -f "$MEMBER_DIR/volume-problem"
+}
+
+# wait_for_broker HOST:PORT: Kafka would let an empty broker lead the partitions that have no other replica left.
+wait_for_broker() {
+  wait_for_peers 'no other broker runs' 1 "$1"
+}
+
+# wait_for_quorum HOST:PORT...: empty voters of a static quorum would elect a leader without the metadata.
+wait_for_quorum() {
+  wait_for_peers 'no majority of the controllers runs' $(($# / 2 + 1)) "$@"
+}

@@ -1,0 +1,39 @@
+import { Size } from 'cdk8s';
+import { DataStorage, Failure, KafkaClusterProps } from '../../../../src';
+import { CONFLUENT } from '../confluent/declare';
+import { declare, STRIMZI } from '../strimzi/declare';
+
+const MOUNT = '"mountPath":"/mnt/cdk8s-data/initialized"';
+const VOLUME = '"configMap":{"name":"events-initialized","optional":true}';
+
+/** Returns the members that read the record, and whether a Job may write it. */
+function recordOf(props: Partial<KafkaClusterProps>) {
+  const objects = declare(props).objects();
+  const having = (text: string) => objects.filter(({ spec }) => JSON.stringify(spec ?? {}).includes(text));
+  expect(having(MOUNT)).toEqual(having(VOLUME));
+  return {
+    readers: having(MOUNT).map(({ metadata }) => metadata.name),
+    isWritten: having('"name":"INITIALIZED_MAP","value":"events-initialized"').some(({ kind }) => kind === 'Job'),
+  };
+}
+
+test.each([
+  ['built-in objects', undefined, ['events-broker']],
+  ['Strimzi', STRIMZI, ['events-controller', 'events-broker']],
+  ['Confluent', CONFLUENT, ['events-controller', 'events-broker']],
+])('on %s, a Job records a cluster with retained volumes for its members', (_, operator, readers) => {
+  expect(recordOf({ operator })).toEqual({ readers, isWritten: true });
+});
+
+test.each([undefined, STRIMZI, CONFLUENT])('a cluster that deletes its volumes can be installed again', (operator) => {
+  const storage = DataStorage.persistent(Size.gibibytes(100), { retain: false });
+  const guarantees = { keepsAcknowledgedWrites: false };
+  expect(recordOf({ operator, storage, guarantees })).toEqual({ readers: [], isWritten: false });
+});
+
+test('brokers with ephemeral storage start empty, but the controllers of Strimzi do not', () => {
+  const guarantees = { survives: Failure.NONE, keepsAcknowledgedWrites: false };
+  const storage = DataStorage.ephemeral(Size.gibibytes(10));
+  expect(recordOf({ storage, guarantees })).toEqual({ readers: ['events-controller'], isWritten: true });
+  expect(recordOf({ storage, guarantees, operator: undefined })).toEqual({ readers: [], isWritten: false });
+});
