@@ -154,6 +154,9 @@ const QUERY_VALUE = /[^\s&"']+/y;
 const REST_OF_LINE = /(?:[ \t]+[^\s-]\S*)*/y;
 const AT_LINE_START = /(?<=^[ \t]{0,99}(?:- |export |# ?)?["']?)/my;
 const AT_VALUE_END = /[ \t]*(?:$|[,}"']|\\n)/my;
+/** The rest of a name that begins with a placeholder, as in `<cluster>-secrets`. An XML element is no placeholder. */
+const NAME_SUFFIX =
+  /(?<=\$\{\w{1,99}\}|\$\(\w{1,99}\)|\{\{ ?\.[\w.]{1,99} ?\}\}|-\*|<[\w-]{1,99}>(?![^<]{0,999}<\/))-(?!-)/y;
 
 /** Hides the values after the names of secrets, in the syntax of options, shells, YAML, JSON, XML and SQL. */
 function hideAssignments(text: string, isValue: boolean): string {
@@ -196,7 +199,7 @@ function findAssignedValue(
     // without a space it may be a port or the tag of an image
     if (colon && !/\s$/.test(separator[0])) return hasGoMap;
     if (colon) return startsLine || (isLastWord && (isValue || isPassword));
-    if (name.startsWith('-')) return !value[0].startsWith('--');
+    if (name.startsWith('-') && !matchAt(NAME_SUFFIX, text, index)) return !value[0].startsWith('--');
     return quoted ? startsLine || isPassword : startsLine && isLastWord;
   };
   if (!isAssigned()) return undefined;

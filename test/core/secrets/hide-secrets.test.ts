@@ -35,6 +35,10 @@ test.each([
   'invalid key: map[password:hunter2 user:web]',
   'unexpected "user: web\\npassword: hunter2\\nport: 1"',
   '<user>web</user><password>hunter2</password>',
+  'run --secret hunter2 -password hunter2 ("-token hunter2") -Dx.password=hunter2',
+  '<arg>-password hunter2</arg> <program>--secret hunter2 <program> -secret hunter2',
+  '{{ if .tls }}-password hunter2 ${OPTIONS}--password hunter2 ${DEBUG:+-v }-password hunter2',
+  '<cluster>-password=hunter2',
   '<name>fs.s3a.secret.key</name><value>hunter2</value>',
 ])('the sentence or value %s keeps all but its secret', (text) => {
   expect(hideSecrets(text)).toBe(hidden(text));
@@ -97,6 +101,8 @@ test.each([
   'POSTGRES_PASSWORD: the change is not known to be harmless',
   'Secret shop/web-password: missing',
   'configuration: nothing -> [{"secret":{"name":"db"}}]',
+  'Job <cluster>-secrets of 2 clusters: a, b',
+  'delete <cluster>-*-password and ${NAME}-token or $(NAME)-secret with {{ .Release.Name }}-secrets first',
   'see Kafka, Basic Operations',
   'passwords: waiting for the API server',
   'values.auth.password: nothing -> (hidden)',

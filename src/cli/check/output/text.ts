@@ -92,8 +92,7 @@ function formatLines(...lines: string[]): string {
 
 function objectHeading({ groups: [[finding]], clusters }: SharedFindings): string {
   if (clusters) {
-    // Without the comma, the word after `<cluster>-secrets` would be hidden as the value of an option.
-    return formatLines(`${formatObjectName(finding.object)}, in ${clusters.length} clusters: ${clusters.join(', ')}`);
+    return formatLines(`${formatObjectName(finding.object)} of ${clusters.length} clusters: ${clusters.join(', ')}`);
   }
   const location = isSkippedFile(finding.object) ? '' : formatFindingLocation(finding);
   return formatLines(`${formatObjectName(finding.object)}${location && ` (${location})`}`);

@@ -144,9 +144,9 @@ describe('equal findings of several clusters', () => {
   test('are printed once with the list of clusters, and other values stay apart', () => {
     const { out } = folders.compare(before, after);
     expect(out.match(/^(StatefulSet|ConfigMap) [^(\n]*/gm)!.sort()).toEqual([
-      'ConfigMap <cluster>-server, in 2 clusters: team-0/cache, team-1/sessions',
+      'ConfigMap <cluster>-server of 2 clusters: team-0/cache, team-1/sessions',
       'ConfigMap team-2/queue-server ',
-      'StatefulSet <cluster>-server, in 3 clusters: team-0/cache, team-1/sessions, team-2/queue',
+      'StatefulSet <cluster>-server of 3 clusters: team-0/cache, team-1/sessions, team-2/queue',
     ]);
     expect(out).toContain('\n3 rolling restart\n');
   });
