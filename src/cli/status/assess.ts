@@ -46,7 +46,7 @@ export async function assessStatus(
       if (!isAffectedByDrain(entry, request)) return [];
       const { system } = groups[i];
       if (!system || !entry.members?.some(({ isReady }) => isReady)) return [entry];
-      const [answer, refusals] = await Promise.all([checks.run(system, view), logs.findRefusedLogins(system)]);
+      const [answer, refusals] = await Promise.all([checks.run(system, view, logs), logs.findRefusedLogins(system)]);
       const found = 'value' in answer ? answer.value : await logs.search(system, answer.failure);
       const evidence = { ...found, problems: [...found.problems, ...refusals] };
       return [await logs.explain(judgeGroup(groups[i], prepared, view, evidence), system, evidence.impaired)];

@@ -2,6 +2,7 @@
 
 import { crashedProcessProblems } from './crashes';
 import { StatusProblem } from './report';
+import type { ServerLogs } from './server-logs';
 import { Evidence, findMembers } from './system';
 import { ClusterView, findLiveDefinition } from './view';
 import { volumeProblems } from './volumes';
@@ -32,7 +33,7 @@ export class HealthChecks {
   ) {}
 
   /** Runs the health checks in the Ready members of a system, or returns the reason for not asking them. */
-  public async run(system: System, view: ClusterView): Promise<KubectlResult<Evidence>> {
+  public async run(system: System, view: ClusterView, logs: ServerLogs): Promise<KubectlResult<Evidence>> {
     const live = findLiveDefinition(system);
     if (!live?.deepHealth) return { failure: 'no health checks' };
     const key = `${namespaceOf(system.objects[0])} ${system.family} ${system.name}`;
@@ -44,7 +45,8 @@ export class HealthChecks {
       this.refused.add(key);
       return { failure: 'exec is forbidden' };
     }
-    const outputs = results.flatMap((result) => valueOrUndefined(result) ?? []);
+    const answers = results.flatMap((result) => valueOrUndefined(result) ?? []);
+    const outputs = await Promise.all(answers.map((output) => logs.withLoggedFacts(output, live)));
     const isComplete = outputs.length === checks.length;
     const faults = live.deepHealth.faults({ system, members, outputs, isComplete, inventory: view.inventory });
     const withVolumeFault = new Set(outputs.filter(findVolumeFault).map(({ member }) => member.name));
@@ -54,8 +56,9 @@ export class HealthChecks {
       ...outputs.flatMap((output) => crashedProcessProblems(output, view)),
       ...results.flatMap((result, i) => ('failure' in result ? [failedCheckProblem(checks[i], result.failure)] : [])),
     ];
-    const impaired = new Set(faults.flatMap(({ effect, member }) => (effect === 'impaired' && member ? [member] : [])));
-    return { value: { impaired, problems } };
+    const membersWith = (effect: Fault['effect']) =>
+      new Set(faults.filter((fault) => fault.effect === effect).flatMap(({ member }) => member ?? []));
+    return { value: { impaired: membersWith('impaired'), endangered: membersWith('endangered'), problems } };
   }
 }
 

@@ -1,6 +1,6 @@
 /*
- * Searches the logs of Ready members: for refused logins, for their own troubles if they can't be asked, and for those
- * of other members.
+ * Searches the logs of Ready members: for refused writes and logins, for their own troubles if they can't be asked, and
+ * for those of other members.
  */
 
 import { AT_RISK_SECONDS } from './crashes';
@@ -12,7 +12,7 @@ import { ClusterView, findLiveDefinition, MINUTE } from './view';
 import { KubeObject } from '../../core/manifests/kube-object';
 import { groupByKeys } from '../../core/manifests/lookups';
 import { hideSecrets } from '../../core/secrets/hide-secrets';
-import { findStartTime, LogSign, RunningPod } from '../../support/model/live';
+import { CheckOutput, findStartTime, LiveDefinition, LogSign, RunningPod } from '../../support/model/live';
 import { System } from '../../support/model/system';
 import { Kubectl, KubectlResult } from '../cluster/kubectl';
 
@@ -90,6 +90,18 @@ export class ServerLogs {
     const problems = [...entry.problems];
     problems.splice(Math.max(first, 0), 0, ...causes);
     return { ...entry, problems };
+  }
+
+  /** Adds the errors that the clients of a member have got in the last minute. */
+  public async withLoggedFacts({ member, facts }: CheckOutput, { loggedFacts }: LiveDefinition): Promise<CheckOutput> {
+    if (!loggedFacts) return { member, facts };
+    const lines = ((await this.read(member)) ?? []).filter(({ time }) => this.view.secondsSince(time) <= MINUTE);
+    const all = new Map(facts);
+    for (const [key, pattern] of Object.entries(loggedFacts)) {
+      const values = lines.flatMap(({ text }) => pattern.exec(text)?.[1] ?? []);
+      if (values.length > 0) all.set(key, values);
+    }
+    return { member, facts: all };
   }
 
   /** Returns remarks, because a client with a wrong or revoked password is no fault of the system. */

@@ -41,6 +41,8 @@ export interface Evidence {
   readonly unasked?: StatusEntry['unasked'];
   /** The names of the Ready members that count as down. */
   readonly impaired: ReadonlySet<string>;
+  /** The names of the members that still serve, but count as down after a loss or a drain. */
+  readonly endangered?: ReadonlySet<string>;
   readonly problems: readonly StatusProblem[];
 }
 
@@ -141,7 +143,9 @@ function judgeAvailability(
   view: ClusterView,
   evidence?: Evidence,
 ): Availability {
-  const forecast = new Forecast(system, surroundings, members, evidence?.impaired ?? new Set());
+  const { impaired = new Set<string>(), endangered = new Set<string>() } = evidence ?? {};
+  const forecast = new Forecast(system, surroundings, members, new Set([...impaired, ...endangered]));
+  const { present } = endangered.size > 0 ? new Forecast(system, surroundings, members, impaired) : forecast;
   const serverProblems = evidence?.problems ?? [];
   const missing = missingObjectProblems(group, view);
   const causes = [
@@ -154,13 +158,13 @@ function judgeAvailability(
   ];
   const isBlocked = causes.some(({ state }) => state === 'down');
   const survives = isBlocked ? undefined : { node: forecast.afterLoss('node'), zone: forecast.afterLoss('zone') };
-  const verdict = survives && (findPresentProblem(forecast) ?? findGuaranteeProblem(system, forecast, survives, view));
-  const serves = survives && forecast.present.verdict === 'serves';
+  const verdict = survives && (findPresentProblem(present) ?? findGuaranteeProblem(system, forecast, survives, view));
+  const serves = survives && present.verdict === 'serves';
   return {
     summary: [describeReadyMembers(members), ...(serves ? [describeSurvival(survives)] : [])],
     problems: [...(verdict ? [{ ...verdict, isSymptom: true }] : []), ...causes],
     survives,
-    drains: drainVerdicts(group, system, members, forecast, view, serverProblems, missing),
+    drains: drainVerdicts(group, system, members, forecast, view, evidence, missing),
   };
 }
 
@@ -179,7 +183,7 @@ function describeSurvival(survives: Record<Loss, Outlook>): string {
   return `survives a lost ${loss}${survives[loss].verdict === 'serves' ? '' : ', but may lose the last writes'}`;
 }
 
-function findPresentProblem({ present: { verdict, reason } }: Forecast): StatusProblem | undefined {
+function findPresentProblem({ verdict, reason }: Forecast['present']): StatusProblem | undefined {
   if (verdict === 'serves') return undefined;
   if (verdict === 'unknown') return { state: 'at-risk', subjects: [], text: `it may not serve; ${reason}` };
   return { state: 'down', subjects: [], text: reason.replace(/; [^;]* down already$/, '') };
@@ -256,9 +260,10 @@ function drainVerdicts(
   members: readonly RunningPod[],
   forecast: Forecast,
   view: ClusterView,
-  serverProblems: readonly StatusProblem[],
+  evidence: Evidence | undefined,
   missing: readonly StatusProblem[],
 ): DrainVerdict[] {
+  const serverProblems = evidence?.problems ?? [];
   const findObstacle = (node: string): string | undefined => {
     const membersOnNode = members.filter((member) => member.node === node);
     if (membersOnNode.some((member) => deletedClaimsOf(member, view).length > 0)) {
@@ -268,6 +273,9 @@ function drainVerdicts(
     const obstacle = missing.find(({ preventsRestart }) => preventsRestart);
     if (obstacle) return `${obstacle.subjects[0]} does not exist, so a member may not start again`;
     if (serverProblems.some(({ state }) => state === 'down')) return 'its servers report that writes fail';
+    if (evidence?.endangered?.size && forecast.present.verdict !== 'serves') {
+      return 'it depends on members with a full volume, which may not start again';
+    }
     if (serverProblems.some(({ state }) => state === 'unknown')) return 'its servers could not be asked';
     const isUpdated =
       members.length > 1 && workloadsOf(group).some((one) => one.kind === 'StatefulSet' && isRollingOut(one));

@@ -39,8 +39,11 @@ export interface CheckOutput {
 
 /** A fault that the servers report. */
 export interface Fault {
-  /** `blocked`: some or all writes fail. `impaired`: the member is of no use to the others. */
-  readonly effect: 'blocked' | 'impaired' | 'warning';
+  /**
+   * `blocked`: some or all writes fail. `impaired`: the member is of no use to the others. `endangered`: it still
+   * serves, but can't be counted on after a loss or a drain.
+   */
+  readonly effect: 'blocked' | 'impaired' | 'endangered' | 'warning';
   readonly member?: string;
   /** With a member, it continues the sentence that begins with its name. */
   readonly text: string;
@@ -119,6 +122,8 @@ export interface LiveDefinition {
   readonly deepHealth?: DeepHealth;
   /** The troubles to look for if the servers can't be asked, besides a full volume. */
   readonly logSigns?: readonly LogSign[];
+  /** The log lines of the last minute that are added to a member's facts. The value is the first group. */
+  readonly loggedFacts?: Readonly<Record<string, RegExp>>;
   /** A log line about a refused login. Its first group is the user. */
   readonly refusedLogin?: RegExp;
   /** The threshold of its alert for a filling volume. @default MIN_FREE_VOLUME_RATIO */
@@ -152,7 +157,7 @@ export function findFact({ facts }: CheckOutput, key: string): string | undefine
   return facts.get(key)?.[0];
 }
 
-/** A file system refuses writes before its last block is used. With more space, a server may still write. */
+/** A file system refuses new blocks before its last one is used. */
 const MIN_FREE_KIB = 1024;
 
 /** Returns the fault that volume.sh has found. */
@@ -162,6 +167,15 @@ export function findVolumeFault(output: CheckOutput): string | undefined {
   return output.facts.get('free-kib')?.some((free) => Number(free || NaN) < MIN_FREE_KIB)
     ? 'has a full volume'
     : undefined;
+}
+
+/**
+ * Whether a member has a full volume, but answers and shows no failed write. A server can go on for long in the files
+ * that it has allocated.
+ */
+export function isOnlyFull(output: CheckOutput): boolean {
+  const hasFailed = ['stalled-seconds', 'silent', 'failed-write'].some((key) => output.facts.has(key));
+  return !hasFailed && findVolumeFault(output) !== undefined;
 }
 
 /** Returns the arguments of kubectl for an interactive command in the server's container, which is the first one. */

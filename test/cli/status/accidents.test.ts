@@ -65,6 +65,18 @@ describe('a volume', () => {
     expect(await firstLines(answering(POSTGRES, 'db-server-0', facts), 'db')).toMatch(expected);
   });
 
+  test.each([
+    ['ERROR:  could not extend file "base/5/1": No space left on device', 0.2, 'down'],
+    ['{"error_severity":"FATAL","message":"could not write init file: No space left on device"}', 0.2, 'down'],
+    ['ERROR:  could not extend file "base/5/1": No space left on device', 2, 'at risk'],
+    ['LOG:  could not write temporary statistics file "x": No space left on device', 0.2, 'at risk'],
+    ['ERROR:  could not resize shared memory segment "/x" to 8 bytes: No space left on device', 0.2, 'at risk'],
+  ])('that is full, with %s %d minutes ago, is %s', async (line, minutes, state) => {
+    const cluster = answering(POSTGRES, 'db-server-0', space(0, 20));
+    cluster.logs['db-server-0'] = `${minutesAgo(minutes)} ${line}\n`;
+    expect(await firstLines(cluster, 'db')).toContain(`${state}: db-server-0 has a full volume`);
+  });
+
   test('that is full in a Ready broker is the first cause', async () => {
     expect(await firstLines(answering(KAFKA, 'events-broker-2', space(0, 20)), 'events')).toMatch(
       /^at risk: events-broker-2 has a full volume -> .*#kafkavolumefull$/,

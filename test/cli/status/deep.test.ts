@@ -28,8 +28,10 @@ test.each([
   [PRIMARY, /^healthy$/],
   ['silent \nfree-kib 900000', /^down\ndb-server-0 answers no query$/],
   [`${PRIMARY}stalled-seconds 10`, /^down\ndb-server-0 has waited for its volume/],
-  [PRIMARY.replace('900000', '0'), /^down\ndb-server-0 has a full volume/],
-  [`${PRIMARY}free-kib 0`, /^down\ndb-server-0 has a full volume/],
+  [PRIMARY.replace('900000', '0'), /^at-risk\ndb-server-0 has a full volume/],
+  [`${PRIMARY}free-kib 0`, /^at-risk\ndb-server-0 has a full volume/],
+  ['silent FATAL:  could not write init file\nfree-kib 0', /^down\ndb-server-0 has a full volume$/],
+  [`${PRIMARY.replace('commits 0', 'commits 2')}free-kib 0`, /^down\n.*full volume\n.*no standby confirms/],
   [PRIMARY.replace('connections 90', 'connections 0'), /^at-risk\n.*all connections are used/],
 ])('PostgreSQL answers %j', async (answer, expected) => {
   expect(await report(answering(POSTGRES, { 'db-server-0': answer }), 'db')).toMatch(expected);
@@ -151,6 +153,36 @@ test.each([
   const cluster = answering(CASSANDRA, Object.fromEntries(views.map((view, i) => [`users-node-${i}`, ring(view)])));
   for (const i of [0, 1, 2]) cluster.find('Service', `users-node-${i}`).spec.clusterIP = `10.0.0.${i}`;
   expect(await report(cluster, 'users')).toMatch(expected);
+});
+
+describe('if the volumes of all members are full', () => {
+  test.each<[string, string, KubeObject[], (pod: string) => string]>([
+    ['PostgreSQL', 'db', POSTGRES, () => PRIMARY],
+    [
+      'CloudNativePG',
+      'db',
+      CLOUDNATIVE_PG,
+      (pod) => (pod === 'db-1' ? `${PRIMARY}streaming db-2\nstreaming db-3` : STANDBY),
+    ],
+    ['Valkey', 'sessions', VALKEY, (pod) => (pod.endsWith('-0') ? MASTER : REPLICA)],
+    ['Kafka', 'events', KAFKA, () => ''],
+    ['Cassandra', 'users', CASSANDRA, () => ''],
+  ])('%s is at risk while it writes, and no node may be drained', async (_, name, program, answer) => {
+    const cluster = clusterWith(program);
+    cluster.exec = (pod) => ({ value: `${answer(pod)}\nfree-kib 0` });
+    expect(await report(cluster, name)).toMatch(/^at-risk\n[^]*has a full volume/);
+    expect((await cluster.run(run, '--draining', 'a')).exitCode).toBe(1);
+  });
+
+  test.each<[string, string, KubeObject[], string]>([
+    ['Valkey refuses writes', 'sessions', VALKEY, MASTER.replace('status ok', 'status err')],
+    ['Kafka lacks in-sync replicas', 'events', KAFKA, `under-min-isr ${ISOLATED}`],
+    ['Cassandra does not answer', 'users', CASSANDRA, 'silent '],
+  ])('the system is down if %s', async (_, name, program, answer) => {
+    const cluster = clusterWith(program);
+    cluster.exec = () => ({ value: `${answer}\nfree-kib 0` });
+    expect(await report(cluster, name)).toMatch(/^down\n[^]*has a full volume/);
+  });
 });
 
 describe('without the permission', () => {

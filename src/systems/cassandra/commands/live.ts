@@ -12,6 +12,7 @@ import {
   CheckOutput,
   RunningPod,
   findVolumeFault,
+  isOnlyFull,
 } from '../../../support/model/live';
 import { formatShortList } from '../../../support/model/words';
 import { INTERNODE_PORT } from '../identity';
@@ -40,7 +41,10 @@ export const CASSANDRA_LIVE: LiveDefinition = {
 function memberFaults(output: CheckOutput): Fault[] {
   const baseFault = { effect: 'impaired', member: output.member.name } as const;
   const volume = findVolumeFault(output);
-  if (volume) return [{ ...baseFault, text: volume, runbook: CASSANDRA_LIVE.runbooks.volume }];
+  if (volume) {
+    const effect = isOnlyFull(output) ? 'endangered' : 'impaired';
+    return [{ ...baseFault, effect, text: volume, runbook: CASSANDRA_LIVE.runbooks.volume }];
+  }
   const error = findFact(output, 'silent');
   return error === undefined
     ? []

@@ -12,6 +12,7 @@ import {
   HealthCheck,
   LiveDefinition,
   healthCheckScript,
+  isOnlyFull,
   RunningPod,
 } from '../../../support/model/live';
 import { formatShortList } from '../../../support/model/words';
@@ -55,7 +56,8 @@ function healthCheck(subject: string, members: readonly RunningPod[]): HealthChe
 function volumeFaults(output: CheckOutput): Fault[] {
   const text = findVolumeFault(output);
   const runbook = output.facts.has('stalled-seconds') ? `${PAGE}#kafkabrokerstalled` : KAFKA_LIVE.runbooks.volume;
-  return text ? [{ effect: 'impaired', member: output.member.name, text, runbook }] : [];
+  const effect = isOnlyFull(output) ? 'endangered' : 'impaired';
+  return text ? [{ effect, member: output.member.name, text, runbook }] : [];
 }
 
 /** Returns the brokers or the controllers. A member may have both roles. */

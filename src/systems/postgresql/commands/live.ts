@@ -14,6 +14,7 @@ import {
   CheckOutput,
   RunningPod,
   findVolumeFault,
+  isOnlyFull,
 } from '../../../support/model/live';
 
 export const readScript = scriptReader(join(__dirname, 'scripts'));
@@ -53,12 +54,17 @@ export const INSTANCE_LOG_SIGNS: readonly LogSign[] = [
 
 /** Returns the faults of one instance. Those of the primary block writes. */
 export function instanceFaults(output: CheckOutput, isPrimary: boolean, noAnswerPage: string): Fault[] {
+  const text = findVolumeFault(output);
+  if (!text) return serverFaults(output, isPrimary, noAnswerPage);
+  const alert = output.facts.has('stalled-seconds') ? 'postgresdiskstalled' : 'postgresvolumefilling';
+  const fault = { member: output.member.name, text, runbook: `${ALERTS_PAGE}#${alert}` };
+  return isOnlyFull(output)
+    ? [{ ...fault, effect: 'endangered' }, ...serverFaults(output, isPrimary, noAnswerPage)]
+    : [{ ...fault, effect: isPrimary ? 'blocked' : 'impaired' }];
+}
+
+function serverFaults(output: CheckOutput, isPrimary: boolean, noAnswerPage: string): Fault[] {
   const baseFault = { member: output.member.name, effect: isPrimary ? 'blocked' : 'impaired' } as const;
-  const volume = findVolumeFault(output);
-  if (volume) {
-    const alert = output.facts.has('stalled-seconds') ? 'postgresdiskstalled' : 'postgresvolumefilling';
-    return [{ ...baseFault, text: volume, runbook: `${ALERTS_PAGE}#${alert}` }];
-  }
   // these commits may also use up the connections
   const waiting = Number(findFact(output, 'waiting-commits'));
   if (waiting > 0) {
@@ -91,6 +97,9 @@ export const POSTGRESQL_LIVE: LiveDefinition = {
       outputs.flatMap((output) => instanceFaults(output, true, 'docs/postgresql/README.md#when-the-server-hangs')),
   },
   logSigns: INSTANCE_LOG_SIGNS,
+  loggedFacts: {
+    'failed-write': /\b(ERROR|FATAL|PANIC)\b(?!.*shared memory).*: No space left on device/,
+  },
   // CloudNativePG escapes the quotes
   refusedLogin: /(?:password authentication failed for user|role(?= \S+ is not permitted to log in)) \\?"([\w-]+)\\?"/,
   clientArguments: ([server]) => execArguments(server, 'psql'),

@@ -9,6 +9,7 @@ import {
   healthCheckScript,
   CheckOutput,
   findVolumeFault,
+  isOnlyFull,
   LoggedFault,
   RunningPod,
 } from '../../../support/model/live';
@@ -98,26 +99,39 @@ function findWriteRefusal(primary: CheckOutput): { text: string; alert: string }
 
 /** `isBlocked`: whether no primary accepts writes, which explains the state of each proxy. */
 function memberFaults(output: CheckOutput, isBlocked: boolean): Fault[] {
+  const member = output.member.name;
+  const volume = findVolumeFault(output);
+  if (isServerFull(output)) return isBlocked ? [] : [connectionsFault(output)];
+  if (!output.facts.has('role')) {
+    return [
+      {
+        effect: 'impaired',
+        member,
+        text: volume ?? 'does not answer',
+        runbook: `${ALERTS_PAGE}#valkeyservernotanswering`,
+      },
+    ];
+  }
+  // a cache has a small volume that it doesn't write to
+  if (!volume || output.member.pool.storage.value === 'pod') return replicationFaults(output, isBlocked);
+  const fault = { member, text: volume, runbook: VALKEY_LIVE.runbooks.volume };
+  return isOnlyFull(output) && findFact(output, 'aof_last_write_status') !== 'err'
+    ? [{ ...fault, effect: 'endangered' }, ...replicationFaults(output, isBlocked)]
+    : [{ ...fault, effect: 'impaired' }];
+}
+
+function connectionsFault({ member }: CheckOutput): Fault {
+  const text = 'refuses new clients, because all connections are used';
+  return { effect: 'warning', member: member.name, text, runbook: CONNECTIONS_RUNBOOK };
+}
+
+/** Returns the faults of a member's link to the primary, of its Sentinel and of its proxy. */
+function replicationFaults(output: CheckOutput, isBlocked: boolean): Fault[] {
   const impaired = (text: string, runbook: string): Fault[] => [
     { effect: 'impaired', member: output.member.name, text, runbook },
   ];
-  const volume = findVolumeFault(output);
   const [sentinel, proxy] = [findFact(output, 'sentinel'), findFact(output, 'proxy')];
   const frozenPage = 'docs/valkey/README.md#frozen-processes-and-probes';
-  const refusesClients: Fault = {
-    effect: 'warning',
-    member: output.member.name,
-    text: 'refuses new clients, because all connections are used',
-    runbook: CONNECTIONS_RUNBOOK,
-  };
-  if (isServerFull(output)) return isBlocked ? [] : [refusesClients];
-  if (!output.facts.has('role')) {
-    return impaired(volume ?? 'does not answer', `${ALERTS_PAGE}#valkeyservernotanswering`);
-  }
-  // a cache has a small volume that it doesn't write to
-  if (volume && output.member.pool.storage.value !== 'pod') {
-    return impaired(volume, `${ALERTS_PAGE}#valkeyvolumefilling`);
-  }
   if (findFact(output, 'master_link_status') === 'down') {
     return impaired('does not follow the primary', `${ALERTS_PAGE}#valkeyreplicadisconnected`);
   }
@@ -130,7 +144,7 @@ function memberFaults(output: CheckOutput, isBlocked: boolean): Fault[] {
         )
       : impaired('has a Sentinel that reaches no majority', `${ALERTS_PAGE}#valkeynoprimary`);
   }
-  if (proxy === 'full') return [refusesClients];
+  if (proxy === 'full') return [connectionsFault(output)];
   if (proxy === undefined || proxy === 'master' || (proxy === 'none' && isBlocked)) return [];
   return impaired('has a proxy that leads to no primary', frozenPage);
 }

@@ -87,6 +87,7 @@ export const CLOUDNATIVE_PG_LIVE: LiveDefinition = {
     faults: (results) => [...replicationFaults(results), ...results.outputs.flatMap(poolerFaults)],
   },
   logSigns: INSTANCE_LOG_SIGNS,
+  loggedFacts: POSTGRESQL_LIVE.loggedFacts,
   refusedLogin: POSTGRESQL_LIVE.refusedLogin,
 
   clientArguments(ready, { objects: [cluster] }) {
