@@ -94,6 +94,25 @@ test.each([
   );
 });
 
+test.each([
+  ['writes', 'the database orders', 'ERROR:  cannot execute INSERT in a read-only transaction', 0.2, 'down'],
+  ['writes', 'all databases', 'ERROR:  cannot execute CREATE TABLE in a read-only transaction', 0.2, 'down'],
+  ['writes', 'the database orders', 'ERROR:  cannot execute INSERT in a read-only transaction', 2, 'at risk'],
+  ['logins', 'the user web', 'FATAL:  too many connections for role "web"', 0.2, 'down'],
+  ['logins', 'the user web', '{"message":"password authentication failed for user \\"web\\""}', 0.2, 'down'],
+  ['logins', 'the database orders', 'FATAL:  database "orders" is not currently accepting connections', 0.2, 'down'],
+  ['logins', 'the user former', 'FATAL:  too many connections for role "web"', 0.2, 'at risk'],
+  ['logins', 'the user web', 'ERROR:  cannot execute INSERT in a read-only transaction', 0.2, 'at risk'],
+])('a refusal of the %s of %s, with %s %d minutes ago, is %s', async (refuses, subject, line, minutes, state) => {
+  const cluster = answering(
+    POSTGRES,
+    'db-server-0',
+    `closed ${JSON.stringify({ subject, refuses, statement: 'x' })}\n`,
+  );
+  cluster.logs['db-server-0'] = `${minutesAgo(minutes)} ${line}\n`;
+  expect(await firstLines(cluster, 'db')).toContain(`${state}: db-server-0 refuses the ${refuses} of ${subject}`);
+});
+
 test('a library that no session can load leads to config', async () => {
   const facts = 'silent psql: error: connection failed: FATAL:  could not access file "x": No such file or directory\n';
   expect(await firstLines(answering(POSTGRES, 'db-server-0', facts), 'db')).toMatch(

@@ -1,5 +1,5 @@
 import { join } from 'path';
-import { CLOSED_RUNBOOK, closureFaults } from './closed';
+import { CLOSED_RUNBOOK, closureFaults, LOGGED_REFUSALS } from './closed';
 import { lockFaults } from './locks';
 import { formatCount } from '../../../core/guarantees/words';
 import { scriptReader } from '../../../core/script/script-folder';
@@ -98,6 +98,7 @@ export const POSTGRESQL_LIVE: LiveDefinition = {
   },
   logSigns: INSTANCE_LOG_SIGNS,
   loggedFacts: {
+    ...LOGGED_REFUSALS,
     'failed-write': /\b(ERROR|FATAL|PANIC)\b(?!.*shared memory).*: No space left on device/,
   },
   // CloudNativePG escapes the quotes
