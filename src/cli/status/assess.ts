@@ -46,8 +46,9 @@ export async function assessStatus(
       if (!isAffectedByDrain(entry, request)) return [];
       const { system } = groups[i];
       if (!system || !entry.members?.some(({ isReady }) => isReady)) return [entry];
-      const [answer, refusals] = await Promise.all([checks.run(system, view, logs), logs.findRefusedLogins(system)]);
+      const answer = await checks.run(system, view, logs);
       const found = 'value' in answer ? answer.value : await logs.search(system, answer.failure);
+      const refusals = await logs.findRefusedLogins(system, found.users);
       const evidence = { ...found, problems: [...found.problems, ...refusals] };
       return [await logs.explain(judgeGroup(groups[i], prepared, view, evidence), system, evidence.impaired)];
     }),

@@ -58,7 +58,8 @@ export class HealthChecks {
     ];
     const membersWith = (effect: Fault['effect']) =>
       new Set(faults.filter((fault) => fault.effect === effect).flatMap(({ member }) => member ?? []));
-    return { value: { impaired: membersWith('impaired'), endangered: membersWith('endangered'), problems } };
+    const users = outputs.flatMap(({ facts }) => facts.get('user') ?? []);
+    return { value: { impaired: membersWith('impaired'), endangered: membersWith('endangered'), users, problems } };
   }
 }
 

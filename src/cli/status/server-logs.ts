@@ -104,8 +104,11 @@ export class ServerLogs {
     return { member, facts: all };
   }
 
-  /** Returns remarks, because a client with a wrong or revoked password is no fault of the system. */
-  public async findRefusedLogins(system: System): Promise<StatusProblem[]> {
+  /**
+   * The refusals of `users` put the system at risk, because an application probably fails. Those of unknown and revoked
+   * users are remarks.
+   */
+  public async findRefusedLogins(system: System, users: readonly string[] = []): Promise<StatusProblem[]> {
     const pattern = findLiveDefinition(system)?.refusedLogin;
     if (!pattern) return [];
     const ready = (findMembers(system, this.view) ?? []).filter(({ isReady }) => isReady);
@@ -114,7 +117,7 @@ export class ServerLogs {
     return [...groupByKeys(logs.flat(), (line) => pattern.exec(line)?.slice(1) ?? [])]
       .filter(([, lines]) => lines.length >= MIN_REFUSED_LOGINS)
       .map(([user, lines]) => ({
-        state: 'healthy',
+        state: users.includes(user) ? 'at-risk' : 'healthy',
         subjects: [`the user ${user}`],
         text: `has failed to log in ${lines.length} times in the last minute`,
         next: 'see docs/troubleshooting.md#authentication-failed-or-permission-denied',

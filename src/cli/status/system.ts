@@ -43,6 +43,8 @@ export interface Evidence {
   readonly impaired: ReadonlySet<string>;
   /** The names of the members that still serve, but count as down after a loss or a drain. */
   readonly endangered?: ReadonlySet<string>;
+  /** The users that the servers permit to log in, apart from administrators. */
+  readonly users?: readonly string[];
   readonly problems: readonly StatusProblem[];
 }
 

@@ -142,6 +142,17 @@ test.each([
   );
 });
 
+test.each([
+  ['web', 'at risk'],
+  ['admin', 'healthy'],
+])('with refused logins of %s, a server whose only user is web is %s', async (user, state) => {
+  const cluster = answering(POSTGRES, 'db-server-0', 'user web\n');
+  cluster.logs['db-server-0'] = `${minutesAgo(0.2)} FATAL:  password authentication failed for user "${user}"\n`.repeat(
+    3,
+  );
+  expect(await firstLines(cluster, 'db')).toContain(`${state}: the user ${user} has failed to log in 3 times`);
+});
+
 describe('a change with kubectl', () => {
   const SCALED = { manager: 'kubectl', subresource: 'scale', fieldsV1: { 'f:spec': {} } };
   const edit = (hours: number, field = 'f:spec') => ({

@@ -1,11 +1,12 @@
 # shellcheck shell=bash
 # Asks an instance of PostgreSQL through its socket. Prints role, streaming (for each standby), waiting-commits, free-connections, recovered-at
 # (after a crash), session (as JSON, for each one that waits for a lock or blocks another), and closed (as JSON, for each setting that keeps
-# the applications from writing).
+# the applications from writing). It also prints user for each role that may log in and is no superuser.
 # Without an answer, it prints silent and the error.
 
 ROLE="SELECT 'role', CASE WHEN pg_is_in_recovery() THEN 'standby' ELSE 'primary' END"
 STANDBYS="SELECT 'streaming', application_name FROM pg_stat_replication WHERE state = 'streaming'"
+USERS="SELECT 'user', rolname FROM pg_roles WHERE rolcanlogin AND NOT rolsuper"
 WAITING_COMMITS="
   SELECT 'waiting-commits', count(*) FROM pg_stat_activity
   WHERE wait_event = 'SyncRep' AND query_start < now() - interval '10 s'"
@@ -54,7 +55,7 @@ CLOSED="
 ask_server() {
   timeout 20 psql --no-psqlrc --no-align --tuples-only --field-separator=' ' --set=ON_ERROR_STOP=1 --dbname=postgres \
     --command="$ROLE" --command="$STANDBYS" --command="$WAITING_COMMITS" --command="$FREE_CONNECTIONS" \
-    --command="$RECOVERY" --command="$LOCKS" --command="$CLOSED"
+    --command="$RECOVERY" --command="$LOCKS" --command="$CLOSED" --command="$USERS"
 }
 
 if answer=$(ask_server 2>&1); then
