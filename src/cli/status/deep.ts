@@ -22,11 +22,13 @@ import { valueOrUndefined } from '../cluster/lists';
 /** The refusals of `kubectl exec` by RBAC, by a policy of admission, and by a proxy without streams. */
 const REFUSAL = new RegExp(`^${FORBIDDEN}$|denied (the )?request|Upgrade request required`);
 
+const NO_CHECKS = 'no health checks';
+
 /** Asks the servers. It remembers those that the user may not ask, so that `--wait` does not fill the audit log. */
 export class HealthChecks {
   private readonly refused = new Set<string>();
 
-  /** `isRequired`: whether a refusal makes the state unknown. */
+  /** `isRequired`: whether a refusal, or the lack of health checks, makes the state unknown. */
   public constructor(
     private readonly kubectl: Kubectl,
     private readonly isRequired: boolean,
@@ -35,7 +37,9 @@ export class HealthChecks {
   /** Runs the health checks in the Ready members of a system, or returns the reason for not asking them. */
   public async run(system: System, view: ClusterView, logs: ServerLogs): Promise<KubectlResult<Evidence>> {
     const live = findLiveDefinition(system);
-    if (!live?.deepHealth) return { failure: 'no health checks' };
+    if (!live?.deepHealth) {
+      return this.isRequired ? { value: await searchUnaskable(system, logs) } : { failure: NO_CHECKS };
+    }
     const key = `${namespaceOf(system.objects[0])} ${system.family} ${system.name}`;
     const members = findMembers(system, view) ?? [];
     const ready = members.filter(({ isReady }) => isReady);
@@ -61,6 +65,16 @@ export class HealthChecks {
     const users = outputs.flatMap(({ facts }) => facts.get('user') ?? []);
     return { value: { impaired: membersWith('impaired'), endangered: membersWith('endangered'), users, problems } };
   }
+}
+
+async function searchUnaskable(system: System, logs: ServerLogs): Promise<Evidence> {
+  const evidence = await logs.search(system, NO_CHECKS);
+  const text = `its servers can't be asked: ${NO_CHECKS}`;
+  const next = 'name only the other systems, or omit --deep';
+  return {
+    ...evidence,
+    problems: [...evidence.problems, { state: 'unknown', subjects: [], text, next, isFinal: true }],
+  };
 }
 
 /** Returns the arguments of kubectl that select the container of a member's server. */

@@ -44,6 +44,17 @@ test("another chart's system is compared with its manifests", async () => {
   );
 });
 
+test('--deep fails for a system without health checks, and --wait ends at once', async () => {
+  const cluster = clusterWith(ETCD);
+  cluster.afterPause = jest.fn();
+  expect((await cluster.run(run)).exitCode).toBe(0);
+  expect(await cluster.run(run, '--deep', '--wait', '1m')).toMatchObject({
+    exitCode: 1,
+    out: expect.stringMatching(/^locks .* unknown .*\n +its servers can't be asked.*\n +-> .*omit --deep/m),
+  });
+  expect(cluster.afterPause).not.toHaveBeenCalled();
+});
+
 test("a user's engine is judged by its replication", async () => {
   const storage = DataStorage.persistent(Size.gibibytes(1));
   const journal = manifestsOf(
