@@ -1,6 +1,6 @@
 /* Groups the objects of a cluster into the entries that `status` lists. */
 
-import { isInstalled, isMemberClaim } from './leftovers';
+import { findDeletedCluster, isInstalled, isMemberClaim } from './leftovers';
 import { ClusterView, ObjectGroup } from './view';
 import { EXISTING_LABEL } from '../../core/manifests/existing';
 import { KubeObject, labelOf, namespaceOf, objectNameOf } from '../../core/manifests/kube-object';
@@ -16,15 +16,17 @@ function instanceKey(object: KubeObject, system: unknown, instance: unknown): st
   return `${namespaceOf(object)} ${system} ${instance}`;
 }
 
-function hasOurLabels(object: KubeObject): boolean {
-  return isLibraryObject(object) || isMemberClaim(object);
+/** Returns the system and the name of the construct that an object belongs to, or that has left it. */
+function findInstance(object: KubeObject, view: ClusterView): { system?: string; name: string } | undefined {
+  const name = isLibraryObject(object) || isMemberClaim(object) ? labelOf(object, INSTANCE_LABEL) : undefined;
+  return name === undefined ? findDeletedCluster(object, view) : { system: labelOf(object, NAME_LABEL), name };
 }
 
 /** Returns the key of an object's group. All objects of one construct of this library share a key. */
-function groupKey(object: KubeObject): string {
+function groupKey(object: KubeObject, view: ClusterView): string {
   if (labelOf(object, EXISTING_LABEL) === 'true') return instanceKey(object, object.data?.system, object.data?.name);
-  const instance = hasOurLabels(object) ? labelOf(object, INSTANCE_LABEL) : undefined;
-  if (instance !== undefined) return instanceKey(object, labelOf(object, NAME_LABEL), instance);
+  const instance = findInstance(object, view);
+  if (instance) return instanceKey(object, instance.system, instance.name);
   return `${namespaceOf(object)} ${object.apiVersion} ${object.kind} ${objectNameOf(object).name}`;
 }
 
@@ -45,10 +47,14 @@ function needsOwnEntry(object: KubeObject): boolean {
 
 export function groupObjects(systems: readonly System[], view: ClusterView): ObjectGroup[] {
   const listed = view.inventory.objects.filter((object) => object.kind !== 'Pod' || isLibraryObject(object));
-  const byKey = groupByKeys(listed, (object) => [groupKey(isLibraryObject(object) ? object : rootOwner(object, view))]);
+  const byKey = groupByKeys(listed, (object) => [
+    groupKey(isLibraryObject(object) ? object : rootOwner(object, view), view),
+  ]);
   const keysOfSystem = ({ objects, pools }: System) => [
     ...new Set(
-      [...objects, ...pools.map(({ source }) => source)].flatMap((one) => [one, rootOwner(one, view)]).map(groupKey),
+      [...objects, ...pools.map(({ source }) => source)]
+        .flatMap((one) => [one, rootOwner(one, view)])
+        .map((one) => groupKey(one, view)),
     ),
   ];
   const systemGroups = systems.map((system): ObjectGroup => {
@@ -65,7 +71,7 @@ export function groupObjects(systems: readonly System[], view: ClusterView): Obj
   const others = [...byKey].flatMap(([key, objects]): ObjectGroup[] => {
     const externalMarker = objects.find((object) => labelOf(object, EXISTING_LABEL) === 'true');
     if (systemKeys.has(key)) return [];
-    const instance = objects.every(hasOurLabels) ? labelOf(objects[0], INSTANCE_LABEL) : undefined;
+    const instance = objects.every((one) => findInstance(one, view)) ? findInstance(objects[0], view)?.name : undefined;
     if (instance !== undefined && !externalMarker && !isInstalled(objects)) {
       return [{ name: instance, namespace: namespaceOf(objects[0]), objects, isUninstalled: true }];
     }

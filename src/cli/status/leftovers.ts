@@ -6,7 +6,7 @@ import { componentOf, isHeadlessService, isSetupJob, isSupporting } from './cons
 import { Leftovers } from './report';
 import { ClusterView, ObjectGroup } from './view';
 import { jobState } from './workloads';
-import { findConstructOf } from '../../catalogue/systems';
+import { findConstructOf, OPERATORS, systemTitle } from '../../catalogue/systems';
 import { KubeObject, labelOf, namespaceOf, objectNameOf } from '../../core/manifests/kube-object';
 import { at } from '../../core/manifests/value';
 import { isLibraryObject } from '../../render/builtin/library-objects';
@@ -80,6 +80,26 @@ export function isMemberClaim(object: KubeObject): boolean {
   return isOfMember && objectNameOf(object).name.replace(/-\d+$/, '').endsWith(workload);
 }
 
+/** Returns the system and the name of the deleted cluster whose operator has left this PVC. */
+export function findDeletedCluster(
+  object: KubeObject,
+  view: ClusterView,
+): { system: string; name: string } | undefined {
+  if (object.kind !== 'PersistentVolumeClaim' || !view.hasReadOperators || view.ownerOf(object)) return undefined;
+  for (const { kinds, keptClaims } of OPERATORS) {
+    const name = keptClaims && labelOf(object, keptClaims.label);
+    if (!keptClaims || name === undefined) continue;
+    // a resource may give its cluster another name
+    const isMember = (one: KubeObject) =>
+      namespaceOf(one) === namespaceOf(object) && labelOf(one, keptClaims.label) === name;
+    const exists =
+      kinds.some((kind) => view.inventory.findByName(kind, name, object)) ||
+      ['Pod', 'apps/StatefulSet'].some((kind) => view.inventory.ofKind(kind).some(isMember));
+    return exists ? undefined : { system: keptClaims.system, name };
+  }
+  return undefined;
+}
+
 /** The kinds that hold data or look like work, in the order of the list. */
 const LISTED_KINDS = ['PersistentVolumeClaim', 'Job', 'CronJob'];
 
@@ -120,7 +140,7 @@ export function listLeftovers(
     .map(({ name, objects }) => ({
       name,
       namespace: namespaceOf(objects[0]),
-      title: findConstructOf(objects[0])?.title ?? String(labelOf(objects[0], NAME_LABEL)),
+      title: systemTitle(findDeletedCluster(objects[0], view)?.system ?? String(labelOf(objects[0], NAME_LABEL))),
       objects: objects
         .filter(({ kind }) => kind !== 'Pod')
         .sort((a, b) => listingOrder(a) - listingOrder(b))

@@ -84,6 +84,8 @@ export interface OperatorDefinition {
   /** The other kinds that `read` looks up. `status` reads only the declared kinds from the cluster. */
   readonly relatedKinds?: readonly string[];
   readonly sources: readonly string[];
+  /** For PVCs that outlive a resource: their label with its name, and the name of their system in this library. */
+  readonly keptClaims?: { readonly label: string; readonly system: string };
   /** What `status` uses if this library has written the resource. */
   readonly live?: LiveDefinition;
   /** Returns the systems that the operator runs for a custom resource. */

@@ -1,5 +1,6 @@
-import { CASSANDRA, clusterWith, KAFKA, POSTGRES, setContainer, statusOf, VALKEY } from './programs';
+import { CASSANDRA, CLOUDNATIVE_PG, clusterWith, KAFKA, POSTGRES, setContainer, statusOf, VALKEY } from './programs';
 import { run } from '../../../src/cli/status/cli';
+import { KubeObject } from '../../../src/core/manifests/kube-object';
 import { FakeCluster, hoursAgo } from '../cluster/fake-cluster';
 import { stored, warning } from '../cluster/installed';
 
@@ -52,6 +53,52 @@ test.each([
   const cluster = clusterWith(program);
   for (const kind of ['ConfigMap', 'CronJob', 'Job', 'Pod', 'Service', 'StatefulSet']) cluster.remove(kind);
   expect(await statusOf(cluster)).toMatch(/ leftovers .*\n +-> if it is meant to be gone, run .* networkpolicy\//);
+});
+
+describe.each([
+  ['Cassandra', 'cassandra.datastax.com/cluster', 'k8ssandra.io/v1alpha1/K8ssandraCluster'],
+  ['Kafka', 'strimzi.io/cluster', 'kafka.strimzi.io/v1/Kafka'],
+  ['PostgreSQL', 'cnpg.io/cluster', 'postgresql.cnpg.io/v1/Cluster'],
+])("a PVC of %s's operator", (title, label, resource) => {
+  const metadata = { labels: { [label]: 'old' } };
+  function withClaim(...others: KubeObject[]): FakeCluster {
+    const cluster = clusterWith(VALKEY);
+    cluster.objects.push(stored('v1/PersistentVolumeClaim', 'data-old-0', { metadata }), ...others);
+    return cluster;
+  }
+
+  test('is a leftover after the deletion of its cluster', async () => {
+    expect(await statusOf(withClaim())).toMatch(
+      RegExp(`^old +${title} +leftovers +no workload, but PVC data-old-0$`, 'm'),
+    );
+    expect(await statusOf(withClaim(), 'old')).toContain('found only leftovers of old');
+  });
+
+  test.each([
+    ['its resource', stored(resource, 'old', { spec: {} })],
+    ['a pod', stored('v1/Pod', 'old-0', { metadata, spec: { containers: [] } })],
+  ])('is none while %s exists', async (_, object) => {
+    expect(await statusOf(withClaim(object))).not.toContain('leftovers');
+  });
+});
+
+describe('after the deletion of a Cluster of CloudNativePG', () => {
+  function keeping(...kinds: string[]): FakeCluster {
+    const cluster = clusterWith(CLOUDNATIVE_PG);
+    const claim = stored('v1/PersistentVolumeClaim', 'db-1', { metadata: { labels: { 'cnpg.io/cluster': 'db' } } });
+    cluster.objects = [claim, ...cluster.objects.filter(({ kind }) => ['Node', ...kinds].includes(kind))];
+    return cluster;
+  }
+
+  test('its PVC is listed with the other leftovers', async () => {
+    expect(await statusOf(keeping('Job'))).toMatch(/^db +PostgreSQL +leftovers +no workload, but PVC db-1\b.* Job /m);
+  });
+
+  test('it is down while objects show that it is meant to run', async () => {
+    const out = await statusOf(keeping('Certificate', 'Issuer', 'NetworkPolicy', 'Role', 'ServiceAccount'));
+    expect(out).toMatch(/^db +PostgreSQL +down .*\n +the Cluster .* does not exist/m);
+    expect(out).not.toContain('leftovers');
+  });
 });
 
 test('a cluster whose StatefulSet and Services were deleted is down', async () => {

@@ -25,6 +25,7 @@ const LOGGER = 'server-system-logger';
  */
 export const CASSANDRA_OPERATORS: OperatorDefinition = {
   kinds: [DATACENTER, K8SSANDRA, 'scylla.scylladb.com/ScyllaCluster'],
+  keptClaims: { label: `${API_GROUP}/cluster`, system: 'cassandra' },
   live: K8SSANDRA_LIVE,
   sources: [
     'https://github.com/k8ssandra/cass-operator/tree/master/pkg/reconciliation',

@@ -26,6 +26,7 @@ import { COMBINED_ROLE, KAFKA, kafkaDesign, kafkaRole, Topic } from '../model';
 export const STRIMZI: OperatorDefinition = {
   kinds: ['kafka.strimzi.io/Kafka'],
   relatedKinds: ['kafka.strimzi.io/KafkaNodePool', 'kafka.strimzi.io/KafkaTopic'],
+  keptClaims: { label: 'strimzi.io/cluster', system: 'kafka' },
   sources: ['https://strimzi.io/docs/operators/latest/deploying', 'https://github.com/strimzi/drain-cleaner'],
 
   read(resource, inventory) {

@@ -22,6 +22,7 @@ import { commitsLocally, POSTGRESQL, manualFailoverCondition, synchronousReplica
 export const CLOUDNATIVE_PG: OperatorDefinition = {
   kinds: ['postgresql.cnpg.io/Cluster'],
   relatedKinds: ['postgresql.cnpg.io/Pooler'],
+  keptClaims: { label: 'cnpg.io/cluster', system: 'postgresql' },
   live: CLOUDNATIVE_PG_LIVE,
   sources: ['replication', 'failover', 'kubernetes_upgrade', 'rolling_update', 'scheduling'].map(
     (page) => `https://github.com/cloudnative-pg/cloudnative-pg/blob/v1.30.0/docs/src/${page}.md`,
