@@ -1,6 +1,6 @@
 /*
- * Searches the logs of Ready members: for refused logins, for their own troubles if they can't be asked, and for those
- * of other members.
+ * Searches the logs of Ready members: for refused writes and logins, for their own troubles if they can't be asked, and
+ * for those of other members.
  */
 
 import { AT_RISK_SECONDS } from './crashes';
@@ -12,7 +12,7 @@ import { ClusterView, findLiveDefinition, MINUTE } from './view';
 import { KubeObject } from '../../core/manifests/kube-object';
 import { groupByKeys } from '../../core/manifests/lookups';
 import { hideSecrets } from '../../core/secrets/hide-secrets';
-import { findStartTime, LogSign, RunningPod } from '../../support/model/live';
+import { CheckOutput, findStartTime, LiveDefinition, LogSign, RunningPod } from '../../support/model/live';
 import { System } from '../../support/model/system';
 import { Kubectl, KubectlResult } from '../cluster/kubectl';
 
@@ -92,8 +92,23 @@ export class ServerLogs {
     return { ...entry, problems };
   }
 
-  /** Returns remarks, because a client with a wrong or revoked password is no fault of the system. */
-  public async findRefusedLogins(system: System): Promise<StatusProblem[]> {
+  /** Adds the errors that the clients of a member have got in the last minute. */
+  public async withLoggedFacts({ member, facts }: CheckOutput, { loggedFacts }: LiveDefinition): Promise<CheckOutput> {
+    if (!loggedFacts) return { member, facts };
+    const lines = ((await this.read(member)) ?? []).filter(({ time }) => this.view.secondsSince(time) <= MINUTE);
+    const all = new Map(facts);
+    for (const [key, pattern] of Object.entries(loggedFacts)) {
+      const values = lines.flatMap(({ text }) => pattern.exec(text)?.[1] ?? []);
+      if (values.length > 0) all.set(key, values);
+    }
+    return { member, facts: all };
+  }
+
+  /**
+   * The refusals of `users` put the system at risk, because an application probably fails. Those of unknown and revoked
+   * users are remarks.
+   */
+  public async findRefusedLogins(system: System, users: readonly string[] = []): Promise<StatusProblem[]> {
     const pattern = findLiveDefinition(system)?.refusedLogin;
     if (!pattern) return [];
     const ready = (findMembers(system, this.view) ?? []).filter(({ isReady }) => isReady);
@@ -102,7 +117,7 @@ export class ServerLogs {
     return [...groupByKeys(logs.flat(), (line) => pattern.exec(line)?.slice(1) ?? [])]
       .filter(([, lines]) => lines.length >= MIN_REFUSED_LOGINS)
       .map(([user, lines]) => ({
-        state: 'healthy',
+        state: users.includes(user) ? 'at-risk' : 'healthy',
         subjects: [`the user ${user}`],
         text: `has failed to log in ${lines.length} times in the last minute`,
         next: 'see docs/troubleshooting.md#authentication-failed-or-permission-denied',

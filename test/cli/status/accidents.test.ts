@@ -65,6 +65,18 @@ describe('a volume', () => {
     expect(await firstLines(answering(POSTGRES, 'db-server-0', facts), 'db')).toMatch(expected);
   });
 
+  test.each([
+    ['ERROR:  could not extend file "base/5/1": No space left on device', 0.2, 'down'],
+    ['{"error_severity":"FATAL","message":"could not write init file: No space left on device"}', 0.2, 'down'],
+    ['ERROR:  could not extend file "base/5/1": No space left on device', 2, 'at risk'],
+    ['LOG:  could not write temporary statistics file "x": No space left on device', 0.2, 'at risk'],
+    ['ERROR:  could not resize shared memory segment "/x" to 8 bytes: No space left on device', 0.2, 'at risk'],
+  ])('that is full, with %s %d minutes ago, is %s', async (line, minutes, state) => {
+    const cluster = answering(POSTGRES, 'db-server-0', space(0, 20));
+    cluster.logs['db-server-0'] = `${minutesAgo(minutes)} ${line}\n`;
+    expect(await firstLines(cluster, 'db')).toContain(`${state}: db-server-0 has a full volume`);
+  });
+
   test('that is full in a Ready broker is the first cause', async () => {
     expect(await firstLines(answering(KAFKA, 'events-broker-2', space(0, 20)), 'events')).toMatch(
       /^at risk: events-broker-2 has a full volume -> .*#kafkavolumefull$/,
@@ -80,6 +92,25 @@ test.each([
   expect(await firstLines(answering(POSTGRES, 'db-server-0', facts), 'db')).toContain(
     `at risk: db-server-0 refuses the writes of the database orders -> unless that is intended, ${step}`,
   );
+});
+
+test.each([
+  ['writes', 'the database orders', 'ERROR:  cannot execute INSERT in a read-only transaction', 0.2, 'down'],
+  ['writes', 'all databases', 'ERROR:  cannot execute CREATE TABLE in a read-only transaction', 0.2, 'down'],
+  ['writes', 'the database orders', 'ERROR:  cannot execute INSERT in a read-only transaction', 2, 'at risk'],
+  ['logins', 'the user web', 'FATAL:  too many connections for role "web"', 0.2, 'down'],
+  ['logins', 'the user web', '{"message":"password authentication failed for user \\"web\\""}', 0.2, 'down'],
+  ['logins', 'the database orders', 'FATAL:  database "orders" is not currently accepting connections', 0.2, 'down'],
+  ['logins', 'the user former', 'FATAL:  too many connections for role "web"', 0.2, 'at risk'],
+  ['logins', 'the user web', 'ERROR:  cannot execute INSERT in a read-only transaction', 0.2, 'at risk'],
+])('a refusal of the %s of %s, with %s %d minutes ago, is %s', async (refuses, subject, line, minutes, state) => {
+  const cluster = answering(
+    POSTGRES,
+    'db-server-0',
+    `closed ${JSON.stringify({ subject, refuses, statement: 'x' })}\n`,
+  );
+  cluster.logs['db-server-0'] = `${minutesAgo(minutes)} ${line}\n`;
+  expect(await firstLines(cluster, 'db')).toContain(`${state}: db-server-0 refuses the ${refuses} of ${subject}`);
 });
 
 test('a library that no session can load leads to config', async () => {
@@ -109,6 +140,17 @@ test.each([
   expect(await firstLines(cluster, 'db')).toMatch(
     isNamed ? /^healthy: the user web has failed to log in 3 times .*#authentication-failed/ : /^healthy:$/,
   );
+});
+
+test.each([
+  ['web', 'at risk'],
+  ['admin', 'healthy'],
+])('with refused logins of %s, a server whose only user is web is %s', async (user, state) => {
+  const cluster = answering(POSTGRES, 'db-server-0', 'user web\n');
+  cluster.logs['db-server-0'] = `${minutesAgo(0.2)} FATAL:  password authentication failed for user "${user}"\n`.repeat(
+    3,
+  );
+  expect(await firstLines(cluster, 'db')).toContain(`${state}: the user ${user} has failed to log in 3 times`);
 });
 
 describe('a change with kubectl', () => {
