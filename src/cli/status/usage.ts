@@ -9,7 +9,7 @@ fails. It only reads, with your kubectl. It asks the servers of this library wit
   -A, --all-namespaces
   --context <name>      default: the current one
   --kubeconfig <file>   default: that of kubectl
-  --deep                fail if you may not ask the servers
+  --deep                fail if the servers can't be asked
   --draining <node>     report whether this node can be drained
   --wait <duration>     repeat until the exit code would be 0, for at most this long: 10m. Named jobs must also complete
   --json                print JSON
