@@ -106,6 +106,12 @@ export const CLUSTER_LOST_CLAIMS: readonly Claim[] = [
   valkey('valkey', DERIVED, [], "Valkey's pods find their keys on the former volumes, with new passwords"),
   valkey('valkey-one-volume', DERIVED, [], 'the same with only the volume of one replica'),
   valkey('valkey-no-volume', DERIVED, [], 'the same without any volume; the cluster starts empty, and logs that'),
+  valkey(
+    'valkey-only-volumes',
+    DERIVED,
+    [],
+    'only the PVCs are deleted, without `backup`: the primary waits, and `status` says why; `initializeAgain` permits one start',
+  ),
   cassandra(
     'cassandra-revert',
     DERIVED,

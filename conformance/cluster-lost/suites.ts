@@ -63,6 +63,8 @@ export const CLUSTER_LOST_SUITES: readonly Suite[] = [
   suite('valkey', 'Valkey', {
     declared: () => valkey.declare(valkey.STORE),
     images: [VALKEY_9, HAPROXY, BASH],
+    commands: ['status'],
+    absentSystems: ['cassandra', 'kafka', 'postgres'],
   }),
   suite('cassandra', 'Cassandra', {
     declared: () => cassandra.declare(cassandra.DISKS),

@@ -30,4 +30,7 @@ describe('Valkey', () => {
 
   test('logs its empty start if no volume remains', () =>
     record('valkey-no-volume', () => valkey.loseClusterAndVolumes(world)));
+
+  test('does not open empty if only its volumes are lost', () =>
+    record('valkey-only-volumes', () => valkey.loseVolumes(world)));
 });

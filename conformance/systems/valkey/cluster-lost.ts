@@ -1,10 +1,12 @@
 // The Kubernetes cluster is lost with all its objects, and the same manifests are applied again.
-import { CLIENT, SERVERS } from './declaration';
+import { CLIENT, CLUSTER, SERVERS } from './declaration';
 import { lostWrites, writeOldKey } from './judge';
 import { PATIENCE_SECONDS, SERVER_PORT, ValkeyWorld } from './world';
+import { status } from '../../harness/commands';
 import { expected } from '../../harness/guarantees/broken';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { namespaceOf } from '../../harness/kubernetes/namespace';
+import { loseClaim } from '../../harness/lost-cluster';
 import { Figures } from '../../harness/record';
 
 const claimName = (pod: KubeObject) => `data-${pod.metadata.name}`;
@@ -108,4 +110,30 @@ export async function loseClusterAndVolumes(world: ValkeyWorld): Promise<Figures
   expected(log.includes('starting as the primary without data'), 'the log does not mention the empty start');
   await writeOldKey(world);
   return { keys };
+}
+
+/** Only the volumes are lost. The cluster must not open empty, until a new word permits that once. */
+export async function loseVolumes(world: ValkeyWorld): Promise<Figures> {
+  const { api, namespace, cluster } = world;
+  const loseAndExpectRefusal = async (key: string) => {
+    await world.eventually(`the record has ${key}`, async () => {
+      const record = await api.get('v1', 'ConfigMap', `${CLUSTER}-initialized`, namespace);
+      return record?.data?.[key] !== undefined;
+    });
+    const pods = await world.pods();
+    const claimsGone = pods.map((pod) => loseClaim(api, namespace, claimName(pod)));
+    for (const pod of pods) await api.delete(pod, { gracePeriodSeconds: 0 });
+    await Promise.all(claimsGone);
+    await world.eventually('status names the cause', async () =>
+      /down.*all volumes are empty, but the cluster had data/.test((await status(cluster, '-n', namespace)).out),
+    );
+  };
+  await loseAndExpectRefusal('initialized');
+  await world.apply({ initializeAgain: 'lost' });
+  for (const pod of await world.pods()) await api.delete(pod, { gracePeriodSeconds: 0 });
+  await world.settled();
+  const keys = Number(await world.send(CLIENT, 'DBSIZE'));
+  expected(keys === 0, `the cluster has ${keys} keys, so a volume was kept`);
+  await loseAndExpectRefusal('initialized-lost');
+  return { keys, refusedStarts: 2 };
 }

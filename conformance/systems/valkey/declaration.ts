@@ -24,6 +24,7 @@ export interface ValkeyDeclaration {
   readonly size?: MemberSize;
   readonly volumes?: boolean;
   readonly backup?: boolean;
+  readonly initializeAgain?: string;
   /** The size of a volume. The default is 1 GiB. */
   readonly volumeMebibytes?: number;
   readonly failoverSeconds?: number;
@@ -69,6 +70,7 @@ export function declare(declaration: ValkeyDeclaration): KubeObject[] {
     size,
     volumes,
     backup,
+    initializeAgain,
     volumeMebibytes = 1024,
     failoverSeconds,
     maxConnections,
@@ -90,6 +92,7 @@ export function declare(declaration: ValkeyDeclaration): KubeObject[] {
       image,
       replicas,
       maxConnections,
+      initializeAgain,
       backup: backup ? { store: storeIn(namespace), schedule: '0 3 1 1 *' } : undefined,
       storage: volumes ? DataStorage.persistent(Size.mebibytes(volumeMebibytes)) : undefined,
       failoverAfter: failoverSeconds === undefined ? undefined : Duration.seconds(failoverSeconds),

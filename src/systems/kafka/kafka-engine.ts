@@ -30,7 +30,7 @@ import {
 } from './settings/replication';
 import { checkBrokerConfig, commonSettings, providerSettings, RACK_SETTINGS } from './settings/settings';
 import { resolveDrainingBrokers, rebalanceTask, resolveRebalanceSpeed } from './setup/rebalance';
-import { featuresTask, recordTask } from './setup/tasks';
+import { featuresTask, initializedTask } from './setup/tasks';
 import { refuse } from '../../core/guarantees/message';
 import { withJmxExporter } from '../../core/metrics/jmx-exporter';
 import {
@@ -110,7 +110,7 @@ export class KafkaEngine implements LibraryEngine<KafkaOptions> {
       configTask(taskContext, brokerSettings),
       featuresTask(taskContext, cluster.metadataVersion),
       rebalanceTask(taskContext, request.replicas, draining, rebalanceSpeed),
-      ...(members.some((group) => recordMounts(request, group).length > 0) ? [recordTask(taskContext)] : []),
+      ...(members.some((group) => recordMounts(request, group).length > 0) ? [initializedTask(taskContext)] : []),
     ];
     const { metrics } = request;
     const builtinOptions = BUILTIN_OPTIONS.filter((option) => options[option] !== undefined);

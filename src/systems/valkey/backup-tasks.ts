@@ -1,4 +1,4 @@
-import { backupSearchKey, copiesPerRestore } from './backups';
+import { backupSearchKey, copiesPerRestore, isRecorded } from './backups';
 import { script } from './files';
 import {
   BACKUP_USER,
@@ -8,6 +8,7 @@ import {
   SERVER,
   SERVER_PORT,
   TLS_PATH,
+  VALKEY_USER,
 } from './identity';
 import { Images } from './images';
 import { UserRules } from './users-task';
@@ -15,11 +16,14 @@ import { ValkeyOptions } from './valkey-options';
 import { TaskPlan, WorkloadPlan } from '../../core/plan';
 import { dnsName } from '../../core/platform/network';
 import { majorOf } from '../../core/props/version';
+import { withSslClient } from '../../render/builtin/tasks/replace-jobs';
 import { newestBackupTask, scheduledBackupTask } from '../../workloads/cluster/backup-tasks';
 import { tlsSecretName } from '../../workloads/cluster/clients/credentials';
 import { drillTask } from '../../workloads/cluster/drill';
 import { headlessDnsName } from '../../workloads/cluster/members/addresses';
 import { BackupRequest } from '../../workloads/cluster/rclone';
+import { recordTask } from '../../workloads/cluster/record-task';
+import { sharedScriptFile } from '../../workloads/cluster/scripts';
 
 /** The user of the backups can copy all data, but change no key. It stores the identifier of the data as a function. */
 const BACKUP_LOGIN: UserRules = {
@@ -48,7 +52,10 @@ export function backupLogins(options: ValkeyOptions): UserRules[] {
   return needsFileBackups(options) ? [BACKUP_LOGIN, FILE_BACKUP_LOGIN] : [BACKUP_LOGIN];
 }
 
-/** Returns the tasks that make the backups of a plan, look up the newest one, and run the restore drill. */
+/**
+ * Returns the tasks that make the backups of a plan, look up the newest one, and run the restore drill. Without
+ * backups, a task only records that the cluster has data.
+ */
 export function backupTasks(
   request: BackupRequest,
   plan: WorkloadPlan,
@@ -57,7 +64,7 @@ export function backupTasks(
 ): TaskPlan[] {
   const { initializeAgain, config = {} } = options;
   const { backup } = plan;
-  if (!backup) return [];
+  if (!backup) return isRecorded(request, backup) ? [initializedTask(plan, images.script, initializeAgain)] : [];
   const drill =
     backup.drill &&
     drillTask(request, plan, {
@@ -73,6 +80,12 @@ export function backupTasks(
     backupSearchTask(request, plan, images.proxy, initializeAgain),
     ...(drill ? [drill] : []),
   ];
+}
+
+function initializedTask({ name }: WorkloadPlan, image: string, initializeAgain?: string): TaskPlan {
+  const configMapName = initializedConfigMap(name);
+  const task = recordTask({ image, runAsUser: VALKEY_USER, serviceName: name, configMapName, initializeAgain });
+  return { ...task, files: task.files.map(withSslClient) };
 }
 
 function backupTask(request: BackupRequest, plan: WorkloadPlan, options: ValkeyOptions): TaskPlan {
@@ -117,15 +130,16 @@ function backupSearchTask(
   initializeAgain?: string,
 ): TaskPlan {
   const configMapName = initializedConfigMap(plan.name);
-  return newestBackupTask(request, plan, {
+  const task = newestBackupTask(request, plan, {
     script: script('find-backup.sh'),
     image,
     configMapName,
     initializeAgain,
     environment: {
       SERVICE: `${dnsName(plan.site, `${plan.name}.${plan.namespaceName}.svc`)}:${SERVER_PORT}`,
-      RECORD: configMapName,
+      INITIALIZED_MAP: configMapName,
       QUESTION: backupSearchKey(request, plan.backup!, initializeAgain),
     },
   });
+  return { ...task, files: [...task.files, sharedScriptFile('initialized.sh')] };
 }

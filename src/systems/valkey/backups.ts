@@ -23,6 +23,11 @@ export function copiesPerRestore({ replicas }: BackupRequest): number {
   return replicas > 1 ? 2 : 1;
 }
 
+/** Whether a Job records that the cluster has data, so that it refuses to start on empty volumes. */
+export function isRecorded({ storage }: BackupRequest, backup: object | undefined): boolean {
+  return backup !== undefined || (storage.persistent && storage.retain);
+}
+
 /**
  * Checks `backup`, `restore` and `initializeAgain`, and returns the plans of the backups and of the restore.
  * `memoryBytes`: the limit of a server, which no snapshot exceeds.
@@ -44,11 +49,11 @@ export function resolveRecovery(
     });
   }
   checkInitializeAgain(path, initializeAgain);
-  if (initializeAgain !== undefined && !backup) {
+  if (initializeAgain !== undefined && !isRecorded(request, backup)) {
     refuse({
       path,
       what: 'initializeAgain',
-      problem: 'only a cluster with backup refuses to start on empty volumes',
+      problem: 'only a cluster with retained storage or with backup refuses to start on empty volumes',
       change: 'remove initializeAgain',
     });
   }
@@ -79,18 +84,21 @@ export function withRecovery(
   { backup, restore }: Recovery,
   initializeAgain?: string,
 ): ComponentPlan {
-  if (!backup && !restore) return server;
+  const hasRecord = isRecorded(request, backup);
+  if (!hasRecord && !restore) return server;
+  // Only a start on an empty volume reads these, and Jobs share the scripts, so a change restarts nothing.
+  const unrolled: FilePlan[] = [
+    ...(restore ? [sharedScriptFile('store.sh'), script('snapshots.sh')] : []),
+    ...(hasRecord
+      ? [{ name: 'record-key', content: initializeAgain ? `initialized-${initializeAgain}` : 'initialized' }]
+      : []),
+    ...(backup ? [{ name: 'backup-question', content: backupSearchKey(request, backup, initializeAgain) }] : []),
+  ];
   const guarded: ComponentPlan = {
     ...server,
     environment: { ...server.environment, CLUSTER: request.name },
-    files: [
-      ...server.files!,
-      // Jobs share these two, and only a start on an empty volume reads them
-      ...[sharedScriptFile('store.sh'), script('snapshots.sh')].map((file) => ({ ...file, rolls: false })),
-      script('empty-volume.sh'),
-      ...(backup ? [backupSearchFile(request, backup, initializeAgain)] : []),
-    ],
-    ...(backup && {
+    files: [...server.files!, script('empty-volume.sh'), ...unrolled.map((file) => ({ ...file, rolls: false }))],
+    ...(hasRecord && {
       configMaps: [
         {
           name: 'initialized',
@@ -102,16 +110,4 @@ export function withRecovery(
     }),
   };
   return restore ? withRestoreClient(request, guarded, restore) : guarded;
-}
-
-/**
- * Returns the file with the two keys that the servers read from the ConfigMap `<cluster>-initialized`. Only an empty
- * volume needs them, so a change restarts nothing.
- */
-function backupSearchFile(request: BackupRequest, backup: BackupPlan, initializeAgain?: string): FilePlan {
-  return {
-    name: 'backup-question',
-    content: `${backupSearchKey(request, backup, initializeAgain)} initialized${initializeAgain === undefined ? '' : `-${initializeAgain}`}\n`,
-    rolls: false,
-  };
 }

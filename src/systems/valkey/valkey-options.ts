@@ -91,7 +91,7 @@ export interface ValkeyOptions {
   /**
    * Regular backups. They need persistent `storage`, and `guarantees.recoveryPoint` (RPO) and `guarantees.recoveryTime`
    * (RTO) need them. If all volumes are empty, the primary waits until the store can be read, and refuses to start
-   * without its newest backup. Adding them restarts the pods.
+   * without its newest backup.
    * @default - none
    */
   readonly backup?: ValkeyBackupOptions;
@@ -110,8 +110,9 @@ export interface ValkeyOptions {
   readonly rcloneImage?: string;
   /**
    * Permits one more initialization after all volumes were lost: a one-time token that this cluster has not used
-   * before, such as `lost-2026-12`. Without it, a cluster with `backup` that once had data refuses to start on empty
-   * volumes; in a new Kubernetes cluster, it accepts only its newest backup. It never changes a volume with data.
+   * before, such as `lost-2026-12`. Without it, a cluster with retained storage or `backup` that once had data refuses
+   * to start on empty volumes; in a new Kubernetes cluster, one with `backup` accepts only its newest backup. It never
+   * changes a volume with data.
    * @default - the cluster is initialized only once
    */
   readonly initializeAgain?: string;

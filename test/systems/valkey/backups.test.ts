@@ -83,6 +83,24 @@ test('only a restore gives the servers access to a store, and they keep their pa
   ]);
 });
 
+test('without backups, a Job records retained volumes and the word, which restarts no pod', () => {
+  const { objects, template, file } = sessions({ storage, initializeAgain: 'lost' });
+  const job = objects.find(({ kind, metadata }) => kind === 'Job' && metadata.name.startsWith('sessions-record-'));
+  expect(job!.spec.template.spec.containers[0].env).toEqual(
+    expect.arrayContaining([
+      { name: 'INITIALIZED_MAP', value: 'sessions-initialized' },
+      { name: 'INITIALIZE_AGAIN', value: 'lost' },
+    ]),
+  );
+  expect(JSON.stringify(template)).toContain('{"name":"sessions-initialized","optional":true}');
+  expect(file('record-key')).toBe('initialized-lost');
+  expect(template).toEqual(sessions({ storage }).template);
+});
+
+test('a cache has no record', () => {
+  expect(JSON.stringify(sessions({}).objects)).not.toContain('sessions-initialized');
+});
+
 test('a new word, another store and a drill restart no pod', () => {
   const changed = sessions({
     storage,
@@ -90,7 +108,8 @@ test('a new word, another store and a drill restart no pod', () => {
     initializeAgain: 'lost',
   });
   expect(changed.template).toEqual(sessions(BACKED_UP).template);
-  expect(changed.file('backup-question')).toMatch(/^newest-[0-9a-f]{10} initialized-lost\n$/);
+  expect(changed.file('backup-question')).toMatch(/^newest-[0-9a-f]{10}$/);
+  expect(changed.file('record-key')).toBe('initialized-lost');
 });
 
 test.each<[string, Props, RegExp]>([
@@ -100,11 +119,7 @@ test.each<[string, Props, RegExp]>([
     /backup: the cluster is a cache.*\n {2}fix: storage: DataStorage.persistent\(Size.gibibytes\(3\)\)/,
   ],
   ['a restore into a cache', { restore }, /restore: the cluster is a cache/],
-  [
-    'a word without backups',
-    { storage, initializeAgain: 'lost' },
-    /initializeAgain: .*\n {2}fix: remove initializeAgain/,
-  ],
+  ['a word for a cache', { initializeAgain: 'lost' }, /initializeAgain: .*\n {2}fix: remove initializeAgain/],
   ['a word with a slash', { ...BACKED_UP, initializeAgain: 'a/b' }, /initializeAgain: .*lower-case/],
   [
     'a recoveryPoint without backups',
@@ -121,7 +136,7 @@ test.each<[string, Props, RegExp]>([
 });
 
 test.each<[string, Props, Props, number, RegExp]>([
-  ['backups are added', { storage }, BACKED_UP, 0, /rolling restart/],
+  ['backups are added, which restarts no pod', { storage }, BACKED_UP, 0, /^(?![^]*rolling restart)/],
   ['a drill is added', BACKED_UP, { storage, backup: { store, drill: {} } }, 0, /^(?!.*restart)/s],
   ['backups are removed', BACKED_UP, { storage }, 1, /no more backups are made/],
   [
@@ -139,6 +154,7 @@ test.each<[string, Props, Props, number, RegExp]>([
     /older than 2 days/,
   ],
   ['a restore is added', BACKED_UP, { ...BACKED_UP, restore }, 0, /only an empty volume is filled/],
+  ['a word is added without backups', { storage }, { storage, initializeAgain: 'lost' }, 0, /starts without data/],
   ['a new word is added', BACKED_UP, { ...BACKED_UP, initializeAgain: 'lost' }, 0, /the primary starts without data/],
 ])('check: %s', (_, was, is, code, text) => {
   const { exitCode, findings } = decideVerdict(compareManifests(sessions(was).objects, sessions(is).objects), []);

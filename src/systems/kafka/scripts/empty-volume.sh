@@ -36,11 +36,11 @@ count_listening() {
 
 # wait_for_peers REASON NEEDED HOST:PORT...: the readiness probe reports the line, and `cdk8s-data status` recognizes it in the log.
 wait_for_peers() {
-  local reason=$1 needed=$2 record logged=''
+  local reason=$1 needed=$2 logged=''
   shift 2
-  while record=$(cat "$RECORD_DIR/name" 2> /dev/null) && (($(count_listening "$@") < needed)); do
+  while [ -e "$RECORD_DIR/initialized" ] && (($(count_listening "$@") < needed)); do
     if [ -z "$logged" ]; then
-      echo "waiting: this volume is empty, and $reason, but the cluster had data (ConfigMap $record)." \
+      echo "waiting: this volume is empty, and $reason, but the cluster had data." \
         'See docs/kafka/changes.md#recover-from-the-loss-of-all-volumes' | tee "$MEMBER_DIR/volume-problem"
       logged=yes
     fi

@@ -2,9 +2,9 @@ import { withKafkactl } from './kafkactl';
 import { Duty, FilePlan, SecretMountPlan, SitePlan, TaskPlan, TaskKind } from '../../../core/plan';
 import { dnsName } from '../../../core/platform/network';
 import { contentHash } from '../../../render/builtin/content-hash';
-import { OPENSSL_API_SCRIPT } from '../../../render/builtin/tasks/replace-jobs';
 import { CertificateOwner, tlsSecretName } from '../../../workloads/cluster/clients/credentials';
 import { headlessDnsName } from '../../../workloads/cluster/members/addresses';
+import { recordTask } from '../../../workloads/cluster/record-task';
 import { BROKER, initializedConfigMap, KAFKA_USER, MARK_GROUP } from '../identity';
 import { KafkaTopic } from '../kafka-topic';
 import { KafkaUser } from '../kafka-user';
@@ -30,12 +30,12 @@ export interface TaskContext extends CertificateOwner {
 
 /** The Job that runs all tasks. */
 const SHARED_JOB_NAME = 'sync';
+const TASK_FOLDER = '/run/task';
 /**
  * The memory of a task. The heap of a tool may use 60 % of it (kafka-task.sh). `kafka-topics --describe` for 20,000
  * topics needs a heap of 280 MB and 340 MB in total. With 230 MB it runs out of memory (measured with 4.3.1).
  */
 const TASK_MEMORY_BYTES = 512 * 1024 * 1024;
-const RECORD_MEMORY_BYTES = 64 * 1024 * 1024;
 /**
  * The CPU request of a task. Each tool starts a JVM, which takes 2 s of a core. Without a request, calls took 40 to 60
  * s and timed out on two cores that were busy with six members (observed).
@@ -67,7 +67,7 @@ export function toolTask(
     command: ['bash', `/etc/task/files/${name}.sh`],
     runAsUser: KAFKA_USER,
     ...KAFKA_TOOLS,
-    environment: { MEMBER_DIR: '/run/task', ...environment },
+    environment: { MEMBER_DIR: TASK_FOLDER, ...environment },
     files: [...KAFKA_TOOLS.files, script(`${name}.sh`), ...extraFiles],
     fatalExitCodes: [REFUSED_EXIT_CODE],
     deniesIngress: true,
@@ -204,18 +204,13 @@ export function featuresTask(context: TaskContext, metadataVersion: string): Tas
   return newestOnlyTask(context, 'features', Duty.STATE_VERSION, { METADATA_VERSION: metadataVersion });
 }
 
-/** Records that the cluster has served. It starts no JVM, and no operator does it. */
-export function recordTask({ name, image }: TaskContext): TaskPlan {
-  const record = initializedConfigMap(name);
-  return {
-    ...toolTask('record', image, { INITIALIZED_MAP: record, SERVICE: name }, []),
-    files: [OPENSSL_API_SCRIPT, script('record.sh')],
-    memoryBytes: RECORD_MEMORY_BYTES,
-    permissions: [
-      // `create` can't be limited to a name
-      { apiGroup: '', resource: 'configmaps', verbs: ['create'] },
-      { apiGroup: '', resource: 'configmaps', verbs: ['get'], resourceNames: [record] },
-      { apiGroup: 'discovery.k8s.io', resource: 'endpointslices', verbs: ['list'] },
-    ],
-  };
+/** Records that the cluster has served. No operator does that. */
+export function initializedTask({ name, image }: TaskContext): TaskPlan {
+  const task = recordTask({
+    image,
+    runAsUser: KAFKA_USER,
+    serviceName: name,
+    configMapName: initializedConfigMap(name),
+  });
+  return { ...task, job: SHARED_JOB_NAME, environment: { ...task.environment, MEMBER_DIR: TASK_FOLDER } };
 }

@@ -3,7 +3,6 @@ import { Effect } from '../../../core/changes/known-kind';
 import { CompareSystems, DeclaredSystem, findSameSystem, SystemChange } from '../../../core/changes/system-change';
 import { UpgradeValidator } from '../../../core/changes/transition';
 import { majorOf } from '../../../core/props/version';
-import { BACKUP_TASK } from '../../../render/backup-schedules';
 import { rcloneBackupChanges, rcloneRestoreChanges } from '../../../workloads/cluster/backup-changes';
 import { DEFAULT_MAX_CLIENTS } from '../connection-limit';
 import { BACKUP_USER, FILE_BACKUP_USER, SERVER, USERS_FILE } from '../identity';
@@ -190,11 +189,12 @@ function connectionChanges(before: DeclaredCluster, after: DeclaredCluster): Clu
 }
 
 function initializeAgainChanges(previous: DeclaredSystem, next: DeclaredSystem): ClusterChange[] {
-  const variable = ({ workloads }: DeclaredSystem, component: string, name: string) =>
-    workloads.find((each) => each.component === component)?.environment[name];
-  const [before, after] = [previous, next].map((system) => variable(system, BACKUP_TASK, 'INITIALIZE_AGAIN'));
+  const [before, after] = [previous, next].map(({ workloads }) =>
+    workloads.map(({ environment }) => environment.INITIALIZE_AGAIN).find(Boolean),
+  );
   if (after === undefined || after === before) return [];
-  const start = variable(next, SERVER, 'BACKUPS') === undefined ? 'without data' : 'from the backup';
+  const server = next.workloads.find(({ component }) => component === SERVER);
+  const start = server?.environment.BACKUPS === undefined ? 'without data' : 'from the backup';
   return [
     {
       path: ['initializeAgain'],

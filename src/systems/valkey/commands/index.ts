@@ -48,6 +48,16 @@ export const VALKEY_SUPPORT: SystemSupport = {
     },
   },
   profiles: [VALKEY_PROFILE],
+  logErrors: [
+    {
+      // empty-volume.sh
+      pattern: /^waiting: the volumes are empty, but /,
+      isWait: true,
+      text: 'all volumes are empty, but the cluster had data',
+      nextStep: 'see docs/valkey/README.md#recover-from-the-loss-of-all-volumes',
+      isRootCause: true,
+    },
+  ],
   findCreatedSecrets: (command, readList) =>
     command.includes('/users.sh')
       ? ['admin', ...readList('USERS')].map((user) => `${readList('CLUSTER')[0]}-${user}-password`)

@@ -1,8 +1,9 @@
 # shellcheck shell=bash
-# The functions with which server.sh decides about a primary without data, in a cluster with `backup` or `restore`. No other server has data then.
+# The functions with which server.sh decides about a primary without data, in a cluster with retained volumes, `backup` or `restore`. No other server has data then.
 #
 # Guarantees:
-# - With `backup`, such a primary starts only if the cluster never had data, or with a new word of initializeAgain. find-backup.sh writes that record.
+# - With retained volumes or `backup`, such a primary starts only if the cluster never had data, or with a new word of initializeAgain.
+#   record.sh writes that record, or find-backup.sh with `backup`.
 # - The record is lost with the Kubernetes cluster. So if the store has backups of this cluster, the primary starts only from the newest one.
 # - With `restore`, it starts only with the data of a complete backup.
 # - Each refusal is decided again while the pod runs, so a new word or a volume that has come back needs no restart.
@@ -10,10 +11,12 @@
 # Environment: CLUSTER (its name), RECORD (a folder); with `restore` also RCLONE, BACKUPS, and BEFORE (optional, as 20261225T100000Z).
 # shellcheck disable=SC2034 # server.sh logs `reason`
 
-# shellcheck source=../../../workloads/cluster/scripts/store.sh
-. "${BASH_SOURCE%/*}/store.sh"
-# shellcheck source=snapshots.sh
-. "${BASH_SOURCE%/*}/snapshots.sh"
+if [ -n "${BACKUPS:-}" ]; then
+  # shellcheck source=../../../workloads/cluster/scripts/store.sh
+  . "${BASH_SOURCE%/*}/store.sh"
+  # shellcheck source=snapshots.sh
+  . "${BASH_SOURCE%/*}/snapshots.sh"
+fi
 
 : "${RECORD:=/etc/initialized}"
 : "${RETRY_SECONDS:=30}"
@@ -24,14 +27,15 @@ APPLY='apply, and delete the pods of the servers'
 
 # Sets `newest` to the newest backup of this cluster, or to `none`. Fails, and sets `reason`, if the cluster had data, or if that is unknown.
 read_record() {
-  local question initialized
+  local question
   newest=none
-  [ -e "$FILES/backup-question" ] || return 0
-  read -r question initialized < "$FILES/backup-question"
-  if [ -e "$RECORD/$initialized" ]; then
+  if [[ -e $FILES/record-key && -e $RECORD/$(< "$FILES/record-key") ]]; then
     reason="the volumes are empty, but this cluster had data. Bring a volume back; or write $NEW_WORD in the program, with restore to start from a backup, $APPLY."
     return 1
-  elif [ ! -e "$RECORD/$question" ]; then
+  fi
+  [ -e "$FILES/backup-question" ] || return 0
+  question=$(< "$FILES/backup-question")
+  if [ ! -e "$RECORD/$question" ]; then
     reason="the volumes are empty, and the Job $CLUSTER-backup-<hash> has not looked for backups yet. If this takes more than two minutes, read its log."
     reason+=' If it has ended, delete it and apply again.'
     return 1

@@ -13,7 +13,7 @@
 #   FOLDER_OWNER      the cluster's name in the record of the folder's owner
 #   INITIALIZE_AGAIN  the word of initializeAgain, if the program has one
 #   SERVICE           the address of the cluster, with its port
-#   RECORD            the ConfigMap
+#   INITIALIZED_MAP   the ConfigMap
 #   QUESTION          the key of the answer, which depends on the folder and the word, so that the Job of an older declaration can't overwrite it
 set -euo pipefail
 
@@ -27,6 +27,8 @@ set -euo pipefail
 . "${BASH_SOURCE%/*}/installation.sh"
 # shellcheck source=../../../workloads/cluster/scripts/newest-backup.sh
 . "${BASH_SOURCE%/*}/newest-backup.sh"
+# shellcheck source=../../../workloads/cluster/scripts/initialized.sh
+. "${BASH_SOURCE%/*}/initialized.sh"
 
 : "${PAUSE_SECONDS:=3}"
 
@@ -35,15 +37,6 @@ is_serving() {
   local answer
   answer=$(printf 'PING\r\nQUIT\r\n' | timeout 5 openssl s_client -quiet -connect "$SERVICE" 2> /dev/null) || true
   [[ $answer == -NOAUTH* ]]
-}
-
-# record KEY VALUE. The ConfigMap has none of the cluster's labels, because a GitOps tool would prune it.
-record() {
-  local config_map patch
-  printf -v config_map '{"metadata":{"name":"%s","labels":{"app.kubernetes.io/managed-by":"cdk8s-data"}}}' "$RECORD"
-  printf -v patch '{"data":{"%s":"%s"}}' "$1" "$2"
-  api '201 409' POST "$CONFIG_MAPS" "$config_map"
-  api 200 PATCH "$CONFIG_MAPS/$RECORD" "$patch"
 }
 
 answered=no
@@ -59,8 +52,4 @@ until is_serving; do
   fi
 done
 
-record initialized true
-if [ -n "${INITIALIZE_AGAIN:-}" ]; then
-  record "initialized-$INITIALIZE_AGAIN" true
-fi
-echo 'recorded that the cluster has data'
+record_data

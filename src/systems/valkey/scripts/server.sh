@@ -5,7 +5,7 @@
 # - The server starts as a replica of the primary that a majority of the Sentinels names.
 # - If they name this pod, it may have lost its data, and as a primary it would make the replicas delete theirs. So it keeps its port closed while
 #   another server has newer data. The Sentinels then promote that server, however fast this one has restarted.
-# - With `backup` or `restore`, a primary without data starts only as empty-volume.sh permits.
+# - With retained volumes, `backup` or `restore`, a primary without data starts only as empty-volume.sh permits.
 # - Changed users, passwords and certificates are loaded without a restart. A changed password closes the connections of its user.
 
 # shellcheck source=common.sh
@@ -67,9 +67,9 @@ may_be_primary() {
   may_ignore_missing_servers
 }
 
-# Whether the program declares `backup` or `restore`. The files can change while the pod waits.
+# Whether the program declares retained volumes, `backup` or `restore`. The files can change while the pod waits.
 is_guarded() {
-  [ -e "$FILES/backup-question" ] || [[ -n ${BACKUPS:-} && -e $FILES/empty-volume.sh ]]
+  [ -e "$FILES/record-key" ] || [[ -n ${BACKUPS:-} && -e $FILES/empty-volume.sh ]]
 }
 
 may_start() {

@@ -14,11 +14,11 @@ afterEach(() => member.remove());
 function prepare(role: 'broker' | 'controller', listening: string[]): void {
   member = new Member(role, 0, { CLUSTER_ID: 'id', ADVERTISED: 'INTERNAL:9091' });
   member.environment.RECORD_DIR = member.path('record');
-  member.write('record/name', 'events-initialized');
+  member.write('record/initialized', 'true');
   member.write('listening', listening.join('\n'));
   member.unrecorded('timeout', `grep -qxF -e "\${*: -1}" '${member.path('listening')}'`);
   const pauses = member.path('pauses');
-  member.unrecorded('sleep', `[ ! -e '${pauses}' ] || rm "$RECORD_DIR/name"; echo >>'${pauses}'`);
+  member.unrecorded('sleep', `[ ! -e '${pauses}' ] || rm "$RECORD_DIR/initialized"; echo >>'${pauses}'`);
   // The formatter of Kafka 4.3 writes these files, and an operator runs it first.
   member.write('data/log/meta.properties', 'cluster.id=id\n');
   member.write('data/log/__cluster_metadata-0/00000000000000000000-0000000000.checkpoint', 'bootstrap');
@@ -49,10 +49,10 @@ function startOnOperator(roles = 'broker', voterCount = 3): string {
 
 function expectWait(out: string, reason: string): void {
   const [line, ...rest] = out.split('\n');
-  expect(line).toContain(`and ${reason}, but the cluster had data (ConfigMap events-initialized)`);
+  expect(line).toContain(`and ${reason}, but the cluster had data.`);
   expect(line).toMatch(KAFKA_SUPPORT.logErrors![0].pattern);
   expect(rest).toEqual(['started', '']);
-  expect(member.has('record/name')).toBe(false);
+  expect(member.has('record/initialized')).toBe(false);
 }
 
 describe.each([

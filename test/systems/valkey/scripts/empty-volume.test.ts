@@ -1,6 +1,7 @@
-import { statSync } from 'node:fs';
+import { rmSync, statSync } from 'node:fs';
 import { host, peer, Pod, sentinel } from './pod';
 import { FOLDERS, simulateStore, storeBackup } from './store';
+import { VALKEY_SUPPORT } from '../../../../src/systems/valkey/commands';
 import { Answer } from '../../../render/builtin/scripts/sandbox';
 
 const [OLDER, NEWEST, LATER] = ['20261223T030000Z-a1', '20261224T030000Z-a1', '20261225T030000Z-a1'];
@@ -11,7 +12,8 @@ beforeEach(() => {
   pod = new Pod();
   // A wait ends the script, unless it follows a restore. The loop that reloads files ends at once.
   pod.command('bin/sleep', { when: '1', run: `test -e ${pod.path(BASE)} || kill $PPID; exit 0` }, { code: 1 });
-  pod.write('files/backup-question', 'question initialized\n');
+  pod.write('files/backup-question', 'question');
+  pod.write('files/record-key', 'initialized');
 });
 afterEach(() => pod.remove());
 
@@ -50,8 +52,17 @@ test.each<[string, Record<string, string>, RegExp]>([
   expect(outcome()).toMatch(expected);
 });
 
+test.each([
+  ['starts in a new cluster', [], /^started$/],
+  ['refuses if the cluster had data, and status knows the line', ['initialized'], VALKEY_SUPPORT.logErrors![0].pattern],
+])('without backups, an empty primary %s', (_, keys, expected) => {
+  rmSync(pod.path('files/backup-question'));
+  for (const key of keys) pod.write(`record/${key}`, 'true');
+  expect(outcome()).toMatch(expected);
+});
+
 test('a new word permits one start', () => {
-  pod.write('files/backup-question', 'question initialized-lost\n');
+  pod.write('files/record-key', 'initialized-lost');
   for (const [key, value] of [
     ['question', 'none'],
     ['initialized', 'true'],

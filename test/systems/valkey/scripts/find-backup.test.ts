@@ -27,7 +27,7 @@ function recorded(environment = {}): object[] {
     ...simulateStore(pod),
     API_DIR: pod.path('api'),
     SERVICE: 's.shop.svc:6379',
-    RECORD: 's-initialized',
+    INITIALIZED_MAP: 's-initialized',
     QUESTION: 'key',
     ...environment,
   };
