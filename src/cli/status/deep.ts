@@ -1,20 +1,13 @@
 /* Runs health checks in the servers of a system, with `kubectl exec`. */
 
 import { crashedProcessProblems } from './crashes';
-import { StatusProblem } from './report';
-import type { ServerLogs } from './server-logs';
+import { faultProblem, StatusProblem } from './report';
+import { ServerLogs } from './server-logs';
 import { Evidence, findMembers } from './system';
 import { ClusterView, findLiveDefinition } from './view';
 import { volumeProblems } from './volumes';
 import { namespaceOf } from '../../core/manifests/kube-object';
-import {
-  Fault,
-  HealthCheck,
-  CheckOutput,
-  findVolumeFault,
-  RunningPod,
-  serverContainerName,
-} from '../../support/model/live';
+import { Fault, HealthCheck, CheckOutput, findVolumeFault, serverArguments } from '../../support/model/live';
 import { System } from '../../support/model/system';
 import { FORBIDDEN, Kubectl, KubectlResult } from '../cluster/kubectl';
 import { valueOrUndefined } from '../cluster/lists';
@@ -77,11 +70,6 @@ async function searchUnaskable(system: System, logs: ServerLogs): Promise<Eviden
   };
 }
 
-/** Returns the arguments of kubectl that select the container of a member's server. */
-export function serverArguments({ name, object, pool }: RunningPod): string[] {
-  return [`--namespace=${namespaceOf(pool.source)}`, name, `--container=${serverContainerName(object)}`];
-}
-
 async function runHealthCheck(
   kubectl: Kubectl,
   { candidates, script, args = [], timeoutSeconds }: HealthCheck,
@@ -106,16 +94,6 @@ function parseFacts(output: string): Map<string, string[]> {
     facts.get(key)?.push(value.trim());
   }
   return facts;
-}
-
-export function faultProblem({ effect, member, text, next, runbook }: Fault): StatusProblem {
-  return {
-    state: effect === 'blocked' ? 'down' : 'at-risk',
-    subjects: member ? [member] : [],
-    text,
-    next: `${next === undefined ? '' : `${next}; `}see ${runbook}`,
-    isSymptom: member === undefined,
-  };
 }
 
 function failedCheckProblem({ candidates }: HealthCheck, failure: string): StatusProblem {

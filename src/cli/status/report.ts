@@ -2,6 +2,7 @@
  * The result of `cdk8s-data status`. The text and the JSON are written from it.
  */
 
+import { Fault } from '../../support/model/live';
 import { Verdict } from '../../support/model/verdict';
 
 /** The states, from the best to the worst. An `external` system runs outside of the cluster, and is not contacted. */
@@ -161,4 +162,14 @@ export interface Status {
   readonly notJudged: readonly { readonly name: string; readonly nodes: readonly string[] }[];
   /** The names of all nodes, if they can be read. */
   readonly nodes?: readonly string[];
+}
+
+export function faultProblem({ effect, member, text, next, runbook }: Fault): StatusProblem {
+  return {
+    state: effect === 'blocked' ? 'down' : 'at-risk',
+    subjects: member ? [member] : [],
+    text,
+    next: `${next === undefined ? '' : `${next}; `}see ${runbook}`,
+    isSymptom: member === undefined,
+  };
 }

@@ -4,15 +4,21 @@
  */
 
 import { AT_RISK_SECONDS } from './crashes';
-import { faultProblem, serverArguments } from './deep';
 import { MAX_LOGS } from './logs';
-import { StatusEntry, StatusProblem } from './report';
+import { faultProblem, StatusEntry, StatusProblem } from './report';
 import { Evidence, findMembers } from './system';
 import { ClusterView, findLiveDefinition, MINUTE } from './view';
 import { KubeObject } from '../../core/manifests/kube-object';
 import { groupByKeys } from '../../core/manifests/lookups';
 import { hideSecrets } from '../../core/secrets/hide-secrets';
-import { CheckOutput, findStartTime, LiveDefinition, LogSign, RunningPod } from '../../support/model/live';
+import {
+  CheckOutput,
+  findStartTime,
+  LiveDefinition,
+  LogSign,
+  RunningPod,
+  serverArguments,
+} from '../../support/model/live';
 import { System } from '../../support/model/system';
 import { Kubectl, KubectlResult } from '../cluster/kubectl';
 

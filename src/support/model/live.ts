@@ -6,7 +6,7 @@
 import { join } from 'path';
 import type { Inventory } from './read/inventory';
 import type { MemberPod, System } from './system';
-import { KubeObject } from '../../core/manifests/kube-object';
+import { KubeObject, namespaceOf } from '../../core/manifests/kube-object';
 import { asMaps, at } from '../../core/manifests/value';
 import { scriptReader } from '../../core/script/script-folder';
 
@@ -176,6 +176,11 @@ export function findVolumeFault(output: CheckOutput): string | undefined {
 export function isOnlyFull(output: CheckOutput): boolean {
   const hasFailed = ['stalled-seconds', 'silent', 'failed-write'].some((key) => output.facts.has(key));
   return !hasFailed && findVolumeFault(output) !== undefined;
+}
+
+/** Returns the arguments of kubectl that select the container of a member's server. */
+export function serverArguments({ name, object, pool }: RunningPod): string[] {
+  return [`--namespace=${namespaceOf(pool.source)}`, name, `--container=${serverContainerName(object)}`];
 }
 
 /** Returns the arguments of kubectl for an interactive command in the server's container, which is the first one. */

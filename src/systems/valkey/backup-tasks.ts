@@ -16,7 +16,7 @@ import { ValkeyOptions } from './valkey-options';
 import { TaskPlan, WorkloadPlan } from '../../core/plan';
 import { dnsName } from '../../core/platform/network';
 import { majorOf } from '../../core/props/version';
-import { withSslClient } from '../../render/builtin/tasks/replace-jobs';
+import { plainScriptText } from '../../render/builtin/script-text';
 import { newestBackupTask, scheduledBackupTask } from '../../workloads/cluster/backup-tasks';
 import { tlsSecretName } from '../../workloads/cluster/clients/credentials';
 import { drillTask } from '../../workloads/cluster/drill';
@@ -85,7 +85,12 @@ export function backupTasks(
 function initializedTask({ name }: WorkloadPlan, image: string, initializeAgain?: string): TaskPlan {
   const configMapName = initializedConfigMap(name);
   const task = recordTask({ image, runAsUser: VALKEY_USER, serviceName: name, configMapName, initializeAgain });
-  return { ...task, files: task.files.map(withSslClient) };
+  // The script is a separate file, because the other Jobs share openssl-api.sh, and their image has openssl.
+  return {
+    ...task,
+    environment: { ...task.environment, USES_SSL_CLIENT: 'true' },
+    files: [...task.files, { name: 'ssl-client.sh', content: plainScriptText('ssl-client.sh') }],
+  };
 }
 
 function backupTask(request: BackupRequest, plan: WorkloadPlan, options: ValkeyOptions): TaskPlan {

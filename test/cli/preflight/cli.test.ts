@@ -246,7 +246,7 @@ test.each<[string, KubeObject[], (cluster: FakeCluster) => unknown, RegExp]>([
     'the quota is used up',
     VALKEY,
     (c) => c.objects.push(quota({ pods: '5' }, { pods: '2' })),
-    /^failed quotas: .* has 3 of pods left, but the manifests need 4/,
+    /^failed quotas: .* has 3 of pods left, but the manifests need 5/,
   ],
   [
     'it is too small for the volumes',
@@ -372,7 +372,7 @@ test('the volumes of another system do not count, and unreadable ones give both 
 
 test('the pods and claims of an earlier apply are not counted twice', async () => {
   const cluster = readyFor(VALKEY);
-  const full = { 'pods': '4', 'requests.storage': '60Gi' };
+  const full = { 'pods': '5', 'requests.storage': '60Gi' };
   cluster.objects.push(
     ...installed(VALKEY).filter(({ kind }) => ['Pod', 'PersistentVolumeClaim'].includes(kind)),
     quota(full, { ...full, pods: '3' }),

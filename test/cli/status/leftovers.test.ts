@@ -16,7 +16,7 @@ test('leftovers are listed, and fail neither the other systems nor a drain', asy
   expect(await cluster.run(run)).toMatchObject({
     exitCode: 0,
     out: expect.stringMatching(
-      /^sessions +Valkey +leftovers +no workload, but PVC data-sessions-server-0, .* Job sessions-users/m,
+      /^sessions +Valkey +leftovers +no workload, but PVC data-sessions-server-0, .* and 2 more\n.* job\/sessions-record-\S+ job\/sessions-users-/m,
     ),
   });
   const { entries, leftovers } = JSON.parse(await statusOf(cluster, '--json'));

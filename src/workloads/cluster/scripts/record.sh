@@ -5,7 +5,8 @@
 # - The record appears only after a server is Ready, so it never blocks the first start.
 # - The task asks only the Kubernetes API, so no NetworkPolicy of the servers has to admit it.
 #
-# Environment: SERVICE, the name of the clients' Service; the other variables as in initialized.sh, task.sh and openssl-api.sh.
+# Environment: SERVICE, the name of the clients' Service; USES_SSL_CLIENT, set in an image without openssl; the other variables as in
+# initialized.sh, task.sh and openssl-api.sh.
 set -euo pipefail
 
 : "${API_TRIES:=3}" # the other tasks of a shared Job wait meanwhile
@@ -16,6 +17,8 @@ set -euo pipefail
 . "${BASH_SOURCE%/*}/task.sh"
 # shellcheck source=../../../render/builtin/scripts/openssl-api.sh
 . "${BASH_SOURCE%/*}/openssl-api.sh"
+# shellcheck source=../../../render/builtin/scripts/ssl-client.sh
+[ -z "${USES_SSL_CLIENT:-}" ] || . "${BASH_SOURCE%/*}/ssl-client.sh"
 # shellcheck source=initialized.sh
 . "${BASH_SOURCE%/*}/initialized.sh"
 
