@@ -125,7 +125,7 @@ export async function loseVolumes(world: ValkeyWorld): Promise<Figures> {
     for (const pod of pods) await api.delete(pod, { gracePeriodSeconds: 0 });
     await Promise.all(claimsGone);
     await world.eventually('status names the cause', async () =>
-      /down.*all volumes are empty, but the cluster had data/.test((await status(cluster, '-n', namespace)).out),
+      / down .*\n.*all volumes are empty, but the cluster had data/.test((await status(cluster, '-n', namespace)).out),
     );
   };
   await loseAndExpectRefusal('initialized');

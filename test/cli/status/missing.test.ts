@@ -40,7 +40,7 @@ const UNAFFECTED: readonly [role: RegExp, reason: string][] = [
   [/^- NetworkPolicy db-client-connect-orders$/, 'its connector fails, which has an alert'],
   [/^- PersistentVolumeClaim state-/, 'Kafka Streams restores the state from its changelog'],
   [
-    /^\S+ (ConfigMap|ServiceAccount|Role|RoleBinding|NetworkPolicy) @-(setup|sync|passwords|users|secrets|wait|generate)(-#)?$/,
+    /^\S+ (ConfigMap|ServiceAccount|Role|RoleBinding|NetworkPolicy) @-(setup|sync|passwords|users|secrets|wait|generate|record)(-#)?$/,
     'its Job has completed, and the next one is applied with it',
   ],
   [/ ConfigMap \S+-access-record$/, 'only the commands access and check read it'],
@@ -123,8 +123,8 @@ const EXPORTS = NAMES.flatMap((example) =>
 const instanceOf = ({ metadata }: KubeObject) => metadata.labels?.['app.kubernetes.io/instance'];
 
 function findReason(object: KubeObject): string | undefined {
-  const tasks = object.kind === 'Job' ? object.spec.template.spec.containers[0].command?.slice(2) : [];
-  if (String(tasks) === 'record') return "it has completed, and Strimzi's members read only its record";
+  const command = object.kind === 'Job' ? String(object.spec.template.spec.containers[0].command) : '';
+  if (/(tasks\.sh,record|record\.sh)$/.test(command)) return 'it has completed, and the servers read only its record';
   return UNAFFECTED.find(([role]) => role.test(roleOf(object)))?.[1];
 }
 

@@ -29,7 +29,7 @@ export async function expectWaiting(cluster: LocalCluster, members: Selection, c
   await sleep(OBSERVED_SECONDS * 1000);
   expected((await allWait()) && !(await api.list(members)).some(isReady), 'the cluster has opened empty');
   const { exitCode, out } = await status(cluster, '-n', namespace);
-  expected(exitCode === 1 && /down.*its volume is empty/.test(out) && out.includes(SECTION), `status: ${out}`);
+  expected(exitCode === 1 && / down .*\n.*its volume is empty/.test(out) && out.includes(SECTION), `status: ${out}`);
   return { waiting: count };
 }
 

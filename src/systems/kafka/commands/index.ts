@@ -41,7 +41,7 @@ export const KAFKA_SUPPORT: SystemSupport = {
       // empty-volume.sh
       pattern: /^waiting: this volume is empty, .* but the cluster had data/,
       isWait: true,
-      text: 'its volume is empty, and too few members with the data run',
+      text: 'its volume is empty, but the cluster had data',
       nextStep: 'see docs/kafka/changes.md#recover-from-the-loss-of-all-volumes',
       isRootCause: true,
     },

@@ -7,7 +7,7 @@
 # - Until then the container keeps running, and the server starts without a back-off when they run, or when the record is deleted.
 # - A member that has run on its volume never waits.
 #
-# Environment: RECORD_DIR, the optional mount of the record; MEMBER_DIR.
+# Environment: RECORD_DIR, the optional mount of the record.
 
 : "${RECORD_DIR:=/mnt/cdk8s-data/initialized}"
 readonly PEER_PAUSE_SECONDS=5
@@ -34,19 +34,18 @@ count_listening() {
   echo "$count"
 }
 
-# wait_for_peers REASON NEEDED HOST:PORT...: the readiness probe reports the line, and `cdk8s-data status` recognizes it in the log.
+# wait_for_peers REASON NEEDED HOST:PORT...: `cdk8s-data status` recognizes the line in the log.
 wait_for_peers() {
   local reason=$1 needed=$2 logged=''
   shift 2
   while [ -e "$RECORD_DIR/initialized" ] && (($(count_listening "$@") < needed)); do
     if [ -z "$logged" ]; then
       echo "waiting: this volume is empty, and $reason, but the cluster had data." \
-        'See docs/kafka/changes.md#recover-from-the-loss-of-all-volumes' | tee "$MEMBER_DIR/volume-problem"
+        'See docs/kafka/changes.md#recover-from-the-loss-of-all-volumes'
       logged=yes
     fi
     sleep "$PEER_PAUSE_SECONDS"
   done
-  rm -f "$MEMBER_DIR/volume-problem"
 }
 
 # wait_for_broker HOST:PORT: Kafka would let an empty broker lead the partitions that have no other replica left.

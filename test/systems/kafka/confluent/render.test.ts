@@ -46,6 +46,7 @@ describe('the Job', () => {
       'acls.sh',
       'bulk-task.sh',
       'config.sh',
+      'initialized.sh',
       'kafka-member.sh',
       'kafka-task.sh',
       'live-settings.txt',
