@@ -2,7 +2,7 @@
 import { CLIENT, CLUSTER, SERVERS } from './declaration';
 import { lostWrites, writeOldKey } from './judge';
 import { PATIENCE_SECONDS, SERVER_PORT, ValkeyWorld } from './world';
-import { status } from '../../harness/commands';
+import { status as askStatus } from '../../harness/commands';
 import { expected } from '../../harness/guarantees/broken';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { namespaceOf } from '../../harness/kubernetes/namespace';
@@ -125,7 +125,9 @@ export async function loseVolumes(world: ValkeyWorld): Promise<Figures> {
     for (const pod of pods) await api.delete(pod, { gracePeriodSeconds: 0 });
     await Promise.all(claimsGone);
     await world.eventually('status names the cause', async () =>
-      / down .*\n.*all volumes are empty, but the cluster had data/.test((await status(cluster, '-n', namespace)).out),
+      / down .*\n.*all volumes are empty, but the cluster had data/.test(
+        (await askStatus(cluster, '-n', namespace)).out,
+      ),
     );
   };
   await loseAndExpectRefusal('initialized');

@@ -314,8 +314,9 @@ function references(world: World): void {
     const keys = (source: any) => (source.items ?? []).map((item: any) => item.key);
     for (const volume of spec.volumes ?? []) {
       for (const source of [volume, ...(volume.projected?.sources ?? [])]) {
-        if (source.configMap && !isWrittenByJob(source.configMap))
+        if (source.configMap && !isWrittenByJob(source.configMap)) {
           config(source.configMap.name, keys(source.configMap));
+        }
         if (source.secret) secret(source.secret.secretName ?? source.secret.name);
       }
       const claim = volume.persistentVolumeClaim?.claimName;

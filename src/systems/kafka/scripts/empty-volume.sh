@@ -27,6 +27,7 @@ has_run() {
 count_listening() {
   local address count=0
   for address; do
+    # shellcheck disable=SC2016 # the inner shell connects, so that the timeout covers that too
     if timeout 5 bash -c ': > "/dev/tcp/${1%:*}/${1##*:}"' - "$address" 2> /dev/null; then
       count=$((count + 1))
     fi

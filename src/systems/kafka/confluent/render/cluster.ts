@@ -11,8 +11,8 @@ import { partName, serviceAccountName } from '../../../../render/builtin/names';
 import { clientServices } from '../../../../render/builtin/networking/service';
 import { componentRoles } from '../../../../render/builtin/rbac/role';
 import { BROKER, CONTROLLER } from '../../identity';
-import { startChecks } from '../../server/start-checks';
 import { CLIENTS_LISTENER } from '../../server/listeners';
+import { startChecks } from '../../server/start-checks';
 
 /** The brokers' init container reads its pod, and the zone of its node. The operator's chart does not grant this. */
 const RACK_PERMISSIONS: ApiPermission[] = [
