@@ -17,6 +17,8 @@ const OF_CLUSTER = OBJECTS.filter(({ kind }) => kind !== 'Deployment');
 const MEMBERS = ['broker-0', 'controller-900', 'controller-901', 'controller-902'].map((id) => `events-events-${id}`);
 const PODS = { apiVersion: 'v1', kind: 'Pod', namespace: NAMESPACE, labels: `strimzi.io/name=${CLUSTER}-kafka` };
 const CLAIMS = { ...PODS, kind: 'PersistentVolumeClaim' };
+const POD_SETS = { apiVersion: 'core.strimzi.io/v1', kind: 'StrimziPodSet', namespace: NAMESPACE };
+const DELETE_PODS = `kubectl delete pods -n ${NAMESPACE} -l ${PODS.labels}`;
 
 async function identityOf({ api }: StrimziWorld) {
   const kafka = await api.get(API_VERSION, 'Kafka', CLUSTER, NAMESPACE);
@@ -91,7 +93,9 @@ export async function deleteClaimsAndApply(world: StrimziWorld): Promise<Figures
   const { api, cluster } = world;
   const former = await api.list(CLAIMS);
   await kubectlWithFile(cluster, 'delete --ignore-not-found', OF_CLUSTER);
-  await runCommands(cluster, `kubectl delete pvc --all -n ${NAMESPACE}`);
+  await api.until('the pod sets are gone', POD_SETS, (sets) => sets.length === 0, PATIENCE_SECONDS);
+  // Without its controllers, the broker would wait five minutes for their consent to its shutdown.
+  await runCommands(cluster, `${DELETE_PODS} --now; kubectl delete pvc --all -n ${NAMESPACE}`);
   await api.applyAll(OBJECTS);
   const figures = await expectWaiting(cluster, PODS, MEMBERS.length);
   for (const claim of await api.list(CLAIMS)) {
@@ -99,7 +103,7 @@ export async function deleteClaimsAndApply(world: StrimziWorld): Promise<Figures
     const [from, to] = [volume, claim].map((one) => volumeFolder(cluster.parts.folder, one));
     await command('cp', ['--archive', `${from}/.`, to], { seconds: 60 });
   }
-  await runCommands(cluster, `kubectl delete pods -n ${NAMESPACE} -l ${PODS.labels}`);
+  await runCommands(cluster, DELETE_PODS);
   await world.sync(OBJECTS);
   await expectHealthy(world);
   return { ...figures, ...(await readAll(world, 'team-facts')) };
