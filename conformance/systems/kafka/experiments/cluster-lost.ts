@@ -100,7 +100,8 @@ export async function loseAllBrokerDisks(cluster: LocalCluster, world: KafkaWorl
   const figures = await expectWaiting(cluster, world.pods('broker'), brokers.length);
   await permitEmptyStart(cluster, namespace);
   const back = await seconds(() => world.apply().then(() => world.allReady()));
-  await world.writer.allPartitionsGoOn(300);
+  await world.allInSync();
+  await world.writer.goesOn(120);
   await expectRecord(cluster, namespace);
   return { ...figures, back };
 }
