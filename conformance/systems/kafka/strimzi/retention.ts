@@ -18,7 +18,6 @@ const MEMBERS = ['broker-0', 'controller-900', 'controller-901', 'controller-902
 const PODS = { apiVersion: 'v1', kind: 'Pod', namespace: NAMESPACE, labels: `strimzi.io/name=${CLUSTER}-kafka` };
 const CLAIMS = { ...PODS, kind: 'PersistentVolumeClaim' };
 const POD_SETS = { apiVersion: 'core.strimzi.io/v1', kind: 'StrimziPodSet', namespace: NAMESPACE };
-const DELETE_PODS = `kubectl delete pods -n ${NAMESPACE} -l ${PODS.labels}`;
 
 async function identityOf({ api }: StrimziWorld) {
   const kafka = await api.get(API_VERSION, 'Kafka', CLUSTER, NAMESPACE);
@@ -95,7 +94,8 @@ export async function deleteClaimsAndApply(world: StrimziWorld): Promise<Figures
   await kubectlWithFile(cluster, 'delete --ignore-not-found', OF_CLUSTER);
   await api.until('the pod sets are gone', POD_SETS, (sets) => sets.length === 0, PATIENCE_SECONDS);
   // Without its controllers, the broker would wait five minutes for their consent to its shutdown.
-  await runCommands(cluster, `${DELETE_PODS} --now; kubectl delete pvc --all -n ${NAMESPACE}`);
+  for (const pod of await api.list(PODS)) cluster.signalContainer(pod, 'kafka', 'SIGKILL');
+  await runCommands(cluster, `kubectl delete pvc --all -n ${NAMESPACE}`);
   await api.applyAll(OBJECTS);
   const figures = await expectWaiting(cluster, PODS, MEMBERS.length);
   for (const claim of await api.list(CLAIMS)) {
@@ -103,7 +103,7 @@ export async function deleteClaimsAndApply(world: StrimziWorld): Promise<Figures
     const [from, to] = [volume, claim].map((one) => volumeFolder(cluster.parts.folder, one));
     await command('cp', ['--archive', `${from}/.`, to], { seconds: 60 });
   }
-  await runCommands(cluster, DELETE_PODS);
+  await runCommands(cluster, `kubectl delete pods -n ${NAMESPACE} -l ${PODS.labels}`);
   await world.sync(OBJECTS);
   await expectHealthy(world);
   return { ...figures, ...(await readAll(world, 'team-facts')) };
