@@ -52,6 +52,8 @@ describe('sessions that wait for a lock', () => {
     `session ${JSON.stringify({ pid, blockers, waited, user: 'web', database: 'orders', state: 'active', ...more })}\n`;
   const dump = session(7, [], null, { application: 'pg_dump', command: 'COPY', age: 90 });
   const idle = session(7, [], null, { state: 'idle in transaction' });
+  const idleLock = (seconds: number) =>
+    `idle-lock ${JSON.stringify({ pid: 7, user: 'web', database: 'orders', tables: ['public.a', 'public.b'], seconds })}\n`;
 
   test.each([
     [
@@ -62,6 +64,14 @@ describe('sessions that wait for a lock', () => {
     ['of an idle transaction', idle + session(8, [7], 12), /1 session that waits .*idle in transaction\) holds it ->/],
     ['through a session that waits on purpose', idle + session(8, [7], null) + session(9, [8], 12), /pid 7 .* holds/],
     ['of a prepared transaction', session(8, [0], 12), /a prepared transaction holds it -> .*pg_prepared_xacts/],
+    [
+      'and give up before they are seen, behind an idle transaction',
+      idleLock(90),
+      /^at-risk\n.* blocks all writes to public.a and 1 other table: pid 7 \(web in orders\) .* for 90 s -> .*pg_terminate_backend\(7\)/,
+    ],
+    ['briefly, behind a long idle transaction', idleLock(90) + idle + session(8, [7], 3), /^at-risk\n.*pid 7 /],
+    ['long, with one report of the holder', idleLock(90) + idle + session(8, [7], 12), /^at-risk\n.*holds it ->.*$/],
+    ['between two statements of a migration', idleLock(3), /^healthy$/],
     ['for a moment', idle + session(8, [7], 3), /^healthy$/],
     ['on purpose', idle + session(8, [7], null), /^healthy$/],
     ['in a deadlock, which the server resolves', session(8, [9], 12) + session(9, [8], 12), /^healthy$/],

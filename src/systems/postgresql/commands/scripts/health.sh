@@ -2,6 +2,7 @@
 # Asks an instance of PostgreSQL through its socket. Prints role, streaming (for each standby), waiting-commits, free-connections, recovered-at
 # (after a crash), session (as JSON, for each one that waits for a lock or blocks another), and closed (as JSON, for each setting that keeps
 # the applications from writing). It also prints user for each role that may log in and is no superuser.
+# It prints idle-lock (as JSON) for each session that is idle in a transaction whose locks block all writes to a table.
 # Without an answer, it prints silent and the error.
 
 ROLE="SELECT 'role', CASE WHEN pg_is_in_recovery() THEN 'standby' ELSE 'primary' END"
@@ -31,6 +32,19 @@ LOCKS="
     'command', upper(substring(query FROM '^\s*([A-Za-z]+)')), 'age', extract(epoch FROM now() - xact_start)::int)
   FROM pg_stat_activity LEFT JOIN waiting USING (pid)
   WHERE blockers IS NOT NULL OR pid IN (SELECT unnest(blockers) FROM waiting)"
+IDLE_HOLDERS="
+  pg_locks JOIN pg_stat_activity USING (pid)
+  WHERE locktype = 'relation' AND granted AND state LIKE 'idle in transaction%'
+    AND mode IN ('ShareLock', 'ShareRowExclusiveLock', 'ExclusiveLock', 'AccessExclusiveLock')"
+LOCKED_DATABASES="SELECT 'locked-database', datname FROM $IDLE_HOLDERS GROUP BY datname ORDER BY min(state_change)"
+# Only the catalog of a table's own database says whether it is temporary. It doesn't show the tables that the transaction has created.
+IDLE_LOCKS="
+  SELECT 'idle-lock', jsonb_build_object(
+    'pid', pid, 'application', application_name, 'user', usename, 'database', datname,
+    'seconds', extract(epoch FROM now() - state_change)::int, 'tables', array_agg(DISTINCT format('%s.%I', relnamespace::regnamespace, relname)))
+  FROM pg_class, $IDLE_HOLDERS
+    AND datname = current_database() AND relation = pg_class.oid AND relkind IN ('r', 'p') AND relpersistence <> 't'
+  GROUP BY pid, application_name, usename, datname, state_change"
 # A role that is no member of a database's owner may be read-only on purpose. The databases of superusers have no applications.
 CLOSED="
   WITH used AS (SELECT d.* FROM pg_database d JOIN pg_roles r ON r.oid = datdba WHERE NOT rolsuper AND NOT datistemplate)
@@ -55,11 +69,22 @@ CLOSED="
 ask_server() {
   timeout 20 psql --no-psqlrc --no-align --tuples-only --field-separator=' ' --set=ON_ERROR_STOP=1 --dbname=postgres \
     --command="$ROLE" --command="$STANDBYS" --command="$WAITING_COMMITS" --command="$FREE_CONNECTIONS" \
-    --command="$RECOVERY" --command="$LOCKS" --command="$CLOSED" --command="$USERS"
+    --command="$RECOVERY" --command="$LOCKS" --command="$CLOSED" --command="$USERS" --command="$LOCKED_DATABASES"
+}
+
+# A database that refuses the login or doesn't answer must not cost the other facts.
+report_idle_locks() {
+  local key database deadline=$((SECONDS + 5))
+  while read -r key database && ((SECONDS < deadline)); do
+    [[ $key == locked-database ]] || continue
+    PGDATABASE=$database timeout 5 psql --no-psqlrc --no-align --tuples-only --field-separator=' ' \
+      --command="$IDLE_LOCKS" < /dev/null 2> /dev/null || true
+  done
 }
 
 if answer=$(ask_server 2>&1); then
   echo "$answer"
+  report_idle_locks <<< "$answer"
 else
   echo "silent $(grep -im 1 error <<< "$answer")"
 fi
