@@ -56,6 +56,7 @@ test.each<[string, Answers, RegExp]>([
 const HELPERS = 'required-replicas 1\nsentinel OK 3 usable Sentinels\nproxy master\nfree-kib 900000\n';
 const MASTER = `role master\nmin_slaves_good_slaves 2\naof_last_write_status ok\nused_memory 1\nmaxmemory 9\nmaxmemory_policy noeviction\n${HELPERS}`;
 const REPLICA = `role slave\nmaster_link_status up\n${HELPERS}`;
+const withoutDns = (answer: string) => `${answer.replace(/sentinel .*/, 'sentinel ')}unresolved sessions-server`;
 
 test.each<[string, Answers, RegExp]>([
   ['all work', {}, /^healthy$/],
@@ -84,6 +85,20 @@ test.each<[string, Answers, RegExp]>([
     'a Sentinel is frozen',
     { 'sessions-server-1': REPLICA.replace(/sentinel .*/, 'sentinel ') },
     /^at-risk\n[^]*-1 has a Sentinel that does not/,
+  ],
+  [
+    'the Sentinels wait for DNS',
+    {
+      'sessions-server-0': withoutDns(MASTER),
+      'sessions-server-1': withoutDns(REPLICA),
+      'sessions-server-2': withoutDns(REPLICA.replace('status up', 'status down')),
+    },
+    /^(?![^]*(Sentinel|does not follow))[^]*-0 .*can't resolve DNS names/,
+  ],
+  [
+    'DNS is named before the writes that it blocks',
+    { 'sessions-server-0': withoutDns(MASTER.replace('slaves 2', 'slaves 0')) },
+    /^down\n.*-0 can't resolve DNS names.*\n.*too few replicas follow it$/,
   ],
   [
     'a replica is cut off',

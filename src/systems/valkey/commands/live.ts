@@ -20,6 +20,7 @@ const readPodScript = scriptReader(join(__dirname, '../scripts'));
 
 const ALERTS_PAGE = 'docs/runbooks/valkey.md';
 const CONNECTIONS_RUNBOOK = `${ALERTS_PAGE}#valkeyconnectionsnearlimit`;
+const DNS_RUNBOOK = 'docs/troubleshooting.md#pods-cant-resolve-dns-names';
 
 /** A single server, or pods with a server, a Sentinel and a proxy each. */
 export const VALKEY_LIVE: LiveDefinition = {
@@ -28,11 +29,15 @@ export const VALKEY_LIVE: LiveDefinition = {
       ready.map((member) => ({
         candidates: [member],
         script: healthCheckScript(readPodScript('proxy-state.sh') + readScript('health.sh')),
-        timeoutSeconds: 80,
+        timeoutSeconds: 90,
       })),
     faults(results) {
       const blocking = writeFaults(results);
-      return [...blocking, ...results.outputs.flatMap((output) => memberFaults(output, blocking.length > 0))];
+      return [
+        ...results.outputs.filter(lacksDns).map(dnsFault),
+        ...blocking,
+        ...results.outputs.flatMap((output) => memberFaults(output, blocking.length > 0)),
+      ];
     },
   },
 
@@ -78,6 +83,15 @@ function writeFaults({ outputs, isComplete }: CheckResults): Fault[] {
 
 function isServerFull({ facts }: CheckOutput): boolean {
   return facts.has('server-full');
+}
+
+function lacksDns({ facts }: CheckOutput): boolean {
+  return facts.has('unresolved');
+}
+
+function dnsFault(output: CheckOutput): Fault {
+  const text = `can't resolve DNS names such as ${findFact(output, 'unresolved')}`;
+  return { effect: 'impaired', member: output.member.name, text, runbook: DNS_RUNBOOK };
 }
 
 function lacksReplicas(primary: CheckOutput): boolean {
@@ -127,6 +141,8 @@ function connectionsFault({ member }: CheckOutput): Fault {
 
 /** Returns the faults of a member's link to the primary, of its Sentinel and of its proxy. */
 function replicationFaults(output: CheckOutput, isBlocked: boolean): Fault[] {
+  // DNS explains them all: Sentinel blocks in each lookup, so it only seems frozen.
+  if (lacksDns(output)) return [];
   const impaired = (text: string, runbook: string): Fault[] => [
     { effect: 'impaired', member: output.member.name, text, runbook },
   ];
