@@ -102,9 +102,9 @@ export async function listObjects(
 }
 
 /**
- * Lists the Secrets as objects that only have a name. The server prints them as a table, of which kubectl passes on
- * only the columns. Its rows have no data, but the annotations, in which `kubectl apply` keeps a copy of the values.
- * `--output=name` would fetch all values.
+ * Lists the Secrets as objects that only have a name and an `age`, such as `3h20m`. The server prints them as a table,
+ * of which kubectl passes on only the columns. Its rows have no data, but the annotations, in which `kubectl apply`
+ * keeps a copy of the values. `--output=name` would fetch all values.
  */
 export async function listSecretNames(
   kubectl: Kubectl,
@@ -114,10 +114,13 @@ export async function listSecretNames(
   const filter = fieldSelector === undefined ? [] : [`--field-selector=${fieldSelector}`];
   const table = await kubectl.request(['get', 'secrets', scope, ...filter, '--no-headers']);
   if ('failure' in table) return table;
-  const metadata = [...table.value.matchAll(/^(\S+) +(\S+)/gm)].map(([, first, second]) =>
-    namespace === undefined ? { namespace: first, name: second } : { namespace, name: first },
-  );
-  return { value: metadata.map((one) => ({ apiVersion: 'v1', kind: 'Secret', metadata: one })) };
+  const secrets = [...table.value.matchAll(/^(\S+) +(\S+).*/gm)].map(([row, first, second]) => ({
+    apiVersion: 'v1',
+    kind: 'Secret',
+    metadata: namespace === undefined ? { namespace: first, name: second } : { namespace, name: first },
+    age: row.trimEnd().split(' ').pop(),
+  }));
+  return { value: secrets };
 }
 
 /** Returns the value, or undefined if the call has failed. */

@@ -3,6 +3,7 @@
  */
 
 import { SYSTEM_ERRORS } from './logs';
+import { recreatedCaProblems } from './recreated-ca';
 import { Findings, NO_FINDINGS, StatusProblem } from './report';
 import { createdAt, HOUR, MINUTE, ClusterView } from './view';
 import { groupKindOf, KubeObject, objectNameOf } from '../../core/manifests/kube-object';
@@ -54,6 +55,7 @@ export function certificateFindings(objects: readonly KubeObject[], view: Cluste
       ? [{ state: 'at-risk', subjects: [`the Certificate ${objectNameOf(certificate).name}`], ...cause }]
       : [];
   });
+  problems.push(...certificates.flatMap((certificate) => recreatedCaProblems(certificate, view)));
   const [earliestExpiry] = certificates.flatMap((certificate) => at(certificate, 'status', 'notAfter') ?? []).sort();
   return { summary: earliestExpiry === undefined ? [] : [`certificates until ${formatDay(earliestExpiry)}`], problems };
 }

@@ -17,7 +17,7 @@ export const [MINUTE, HOUR, DAY] = [60, 3600, 86400];
 /** The results of the requests for a view. */
 export interface Listing {
   readonly objects: readonly KubeObject[];
-  /** The Secrets, which have only their names. */
+  /** The Secrets, which have only their names and ages. */
   readonly secrets: readonly KubeObject[];
   /** The kinds that were listed, with their group: `apps/StatefulSet`. */
   readonly kinds: ReadonlySet<string>;
@@ -76,6 +76,11 @@ export class ClusterView {
   public lacks(kind: string, name: string, referrer: KubeObject): boolean {
     const objects = kind === 'Secret' ? this.secrets : this.inventory;
     return this.hasListed(kind) && objects.findByName(kind, name, referrer) === undefined;
+  }
+
+  /** Returns the age of a Secret in the namespace of `referrer`, as kubectl prints it: `3h20m`. */
+  public findSecretAge(name: string, referrer: KubeObject): string | undefined {
+    return this.secrets.findByName('Secret', name, referrer)?.age;
   }
 
   public ownerOf(object: KubeObject): KubeObject | undefined {

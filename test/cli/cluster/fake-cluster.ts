@@ -60,7 +60,10 @@ export class FakeCluster implements Host {
         if (first !== 'secrets') return this.get(first.split('?')[0]);
         return {
           value: this.listed('secrets', namespace)
-            .map(({ metadata }) => `${namespace ? '' : `${metadata.namespace}   `}${metadata.name}   Opaque   1   5m\n`)
+            .map(
+              ({ metadata, age = '5m' }) =>
+                `${namespace ? '' : `${metadata.namespace}   `}${metadata.name}   Opaque   1   ${age}\n`,
+            )
             .join(''),
         };
     }
