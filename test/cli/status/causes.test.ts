@@ -120,6 +120,13 @@ test.each<[string, Change]>([
     },
   ],
   [
+    '-> see docs/troubleshooting.md#bring-back-a-released-volume',
+    (cluster, server) => {
+      crash(server);
+      cluster.logs['db-server'] = 'refused: the volume is empty, but this cluster had data.\n';
+    },
+  ],
+  [
     '> refused: the volume is empty, but this cluster had data.',
     (cluster, server) => {
       crash(server);

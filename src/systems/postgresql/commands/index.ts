@@ -3,7 +3,7 @@ import { CLOUDNATIVE_PG_ERRORS } from './cloudnative-pg/live';
 import { CLOUDNATIVE_PG } from './cloudnative-pg/model';
 import { CLOUD_NATIVE_PG_RESOURCES } from './cloudnative-pg/resources';
 import { CRUNCHY } from './crunchy';
-import { POSTGRES_JOB_ERRORS } from './log-errors';
+import { EMPTY_VOLUME_ERROR, POSTGRES_JOB_ERRORS } from './log-errors';
 import { POSTGRESQL } from './model';
 import { POSTGRESQL_PROFILE } from './profile';
 import { POSTGRESQL_SETTINGS } from './settings';
@@ -76,7 +76,7 @@ export const POSTGRESQL_SUPPORT: SystemSupport = {
   },
   profiles: [POSTGRESQL_PROFILE],
   backupSchedule: SCHEDULED_BACKUPS,
-  logErrors: [...CLOUDNATIVE_PG_ERRORS, ...POSTGRES_JOB_ERRORS],
+  logErrors: [EMPTY_VOLUME_ERROR, ...CLOUDNATIVE_PG_ERRORS, ...POSTGRES_JOB_ERRORS],
   findArchives: findBarmanArchives,
 };
 

@@ -3,6 +3,14 @@ import { LogError } from '../../../support/system-support';
 const RUN_JOB_AGAIN = 'if the Job has failed, delete it and apply again';
 const USE_DIRECT_ADDRESS = 'write the direct address of the server as admin.host and admin.port, and apply';
 
+/** The refusal of start.sh. */
+export const EMPTY_VOLUME_ERROR: LogError = {
+  pattern: /^refused: the volume is empty, but this cluster had data/m,
+  text: 'its volume is empty, but the cluster had data',
+  nextStep: 'see docs/troubleshooting.md#bring-back-a-released-volume',
+  isRootCause: true,
+};
+
 /** The obstacles of PostgreSQL's Jobs, in the words of their scripts, the server and PgBouncer. */
 export const POSTGRES_JOB_ERRORS: readonly LogError[] = [
   {
