@@ -1,6 +1,6 @@
 /*
- * Follows the sessions of PostgreSQL that wait for a lock to the session that holds it, and finds idle sessions that keep
- * a table locked.
+ * Follows the sessions of PostgreSQL that wait for a lock to the session that holds it, and finds idle sessions that
+ * keep a table locked.
  */
 
 import { formatCount } from '../../../core/guarantees/words';
