@@ -267,7 +267,7 @@ test('each page and heading that the two commands name exists', () => {
     });
   const anchorsOf = (page: string) =>
     (readFileSync(join(ROOT, page), 'utf8').match(/(?<=^#+ ).*/gm) ?? []).map((heading) =>
-      heading.toLowerCase().replaceAll(' ', '-'),
+      heading.toLowerCase().replaceAll("'", '').replaceAll(' ', '-'),
     );
   expect(links.length).toBeGreaterThan(30);
   expect(

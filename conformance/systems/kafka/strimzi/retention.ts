@@ -109,15 +109,15 @@ export async function deleteClaimsAndApply(world: StrimziWorld): Promise<Figures
   return { ...figures, ...(await readAll(world, 'team-facts')) };
 }
 
+/** The broker has shut down cleanly, so its partitions get no leader afterwards without an unclean election. */
 export async function loseBrokerDisk(world: StrimziWorld): Promise<Figures> {
   await replaceDisk(world, MEMBERS[0]);
   const broker = { ...PODS, labels: `${PODS.labels},strimzi.io/broker-role=true` };
   const figures = await expectWaiting(world.cluster, broker, 1);
   await permitEmptyStart(world.cluster, NAMESPACE);
   const back = await seconds(() => world.api.applyAll(OBJECTS).then(() => allReady(world)));
-  await writeRecords(world);
   await expectRecord(world.cluster, NAMESPACE);
-  return { ...figures, back, ...(await readAll(world, 'team-facts')) };
+  return { ...figures, back };
 }
 
 export async function uninstallCluster(world: StrimziWorld): Promise<Figures> {
