@@ -1,4 +1,5 @@
 import { BackupRequest, uploadPartMebibytes, rcloneClient } from './rclone';
+import { recordPermissions } from './record-task';
 import { inlineSourcedScripts, sharedScriptFile } from './scripts';
 import { BackupPlan, ComponentPlan, FilePlan, RestorePlan, TaskPlan, TaskKind, WorkloadPlan } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
@@ -111,11 +112,7 @@ export function newestBackupTask(request: BackupRequest, plan: WorkloadPlan, sys
     secrets: [...secrets, ...client.secrets],
     configMaps: [KUBERNETES_CA],
     files: [script, ...[...OWNER_SCRIPTS, 'newest-backup.sh'].map(sharedScriptFile), OPENSSL_API_SCRIPT],
-    // `create` can't be limited to names
-    permissions: [
-      { apiGroup: '', resource: 'configmaps', verbs: ['create'] },
-      { apiGroup: '', resource: 'configmaps', verbs: ['patch'], resourceNames: [configMapName] },
-    ],
+    permissions: recordPermissions(configMapName),
   };
 }
 

@@ -1,5 +1,5 @@
 import { sharedScriptFile } from './scripts';
-import { TaskKind, TaskPlan } from '../../core/plan';
+import { ApiPermission, TaskKind, TaskPlan } from '../../core/plan';
 import { withoutUndefined } from '../../core/plan/absent';
 import { MIB } from '../../core/props/bytes';
 import { plainScriptText } from '../../render/builtin/script-text';
@@ -10,6 +10,14 @@ interface RecordOptions extends Pick<TaskPlan, 'image' | 'runAsUser'> {
   readonly serviceName: string;
   readonly configMapName: string;
   readonly initializeAgain?: string;
+}
+
+/** Returns the permissions with which a task writes the record. `create` can't be limited to names. */
+export function recordPermissions(configMapName: string): ApiPermission[] {
+  return [
+    { apiGroup: '', resource: 'configmaps', verbs: ['create'] },
+    { apiGroup: '', resource: 'configmaps', verbs: ['patch'], resourceNames: [configMapName] },
+  ];
 }
 
 /** Returns the task that records in a ConfigMap that a cluster has served. `image` has bash and openssl. */
@@ -33,9 +41,7 @@ export function recordTask({ serviceName, configMapName, initializeAgain, ...con
       OPENSSL_API_SCRIPT,
     ],
     permissions: [
-      // `create` can't be limited to names
-      { apiGroup: '', resource: 'configmaps', verbs: ['create'] },
-      { apiGroup: '', resource: 'configmaps', verbs: ['patch'], resourceNames: [configMapName] },
+      ...recordPermissions(configMapName),
       { apiGroup: 'discovery.k8s.io', resource: 'endpointslices', verbs: ['list'] },
     ],
     deniesIngress: true,
