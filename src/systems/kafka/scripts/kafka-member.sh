@@ -100,6 +100,17 @@ ask() {
   return "$code"
 }
 
+# Prints the settings with which a tool logs in as a super user.
+admin_login() {
+  [ "${TLS:-false}" = true ] || return 0
+  pem_store "$TLS_DIR/admin" "$MEMBER_DIR/admin.pem"
+  echo 'security.protocol=SSL'
+  echo 'ssl.keystore.type=PEM'
+  echo "ssl.keystore.location=$MEMBER_DIR/admin.pem"
+  echo 'ssl.truststore.type=PEM'
+  echo "ssl.truststore.location=$TLS_DIR/admin/ca.crt"
+}
+
 # Writes the client configuration of the tools and prints its path. It is written at every call, because the admin certificate is renewed while
 # the member runs. $1: the time limit of the call in seconds. The client gives up slightly earlier and prints the reason. So a tool also ends if its
 # caller was killed.
@@ -111,14 +122,7 @@ admin_configuration() {
     # The client sends its calls to random brokers. By default it waits 10 to 30 s for each one that is cut off, before it tries another.
     echo 'socket.connection.setup.timeout.ms=1000'
     echo 'socket.connection.setup.timeout.max.ms=2000'
-    if [ "${TLS:-false}" = true ]; then
-      pem_store "$TLS_DIR/admin" "$MEMBER_DIR/admin.pem"
-      echo 'security.protocol=SSL'
-      echo 'ssl.keystore.type=PEM'
-      echo "ssl.keystore.location=$MEMBER_DIR/admin.pem"
-      echo 'ssl.truststore.type=PEM'
-      echo "ssl.truststore.location=$TLS_DIR/admin/ca.crt"
-    fi
+    admin_login
   } >"$new"
   mv "$new" "$file"
   echo "$file"

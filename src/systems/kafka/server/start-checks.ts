@@ -2,7 +2,7 @@
 // deletes log segments, and on an empty one while no other member has the data.
 import { refuse } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
-import { ComponentPlan, PodOptions, WorkloadPlan } from '../../../core/plan';
+import { ComponentPlan, FilePlan, PodOptions, WorkloadPlan } from '../../../core/plan';
 import { variableNames } from '../../../core/props/pod';
 import { objectMetadata } from '../../../render/builtin/manifest';
 import { script } from '../scripts';
@@ -13,14 +13,14 @@ const HOOK_SCRIPT = 'operator-hook.sh';
 
 const configMapName = ({ name }: WorkloadPlan) => `${name}-start-checks`;
 
-/** Renders the ConfigMap with the scripts. No member starts without it. */
-export function startChecks(plan: WorkloadPlan): k8s.ConfigMap {
-  const scripts = ['empty-volume.sh', 'free-space.sh', HOOK_SCRIPT];
+/** Renders the ConfigMap with the scripts. No member starts without it. `tools`: further scripts, for people. */
+export function startChecks(plan: WorkloadPlan, tools: readonly FilePlan[] = []): k8s.ConfigMap {
+  const scripts = [...['empty-volume.sh', 'free-space.sh', HOOK_SCRIPT].map(script), ...tools];
   return {
     apiVersion: 'v1',
     kind: 'ConfigMap',
     metadata: objectMetadata(plan, configMapName(plan)),
-    data: Object.fromEntries(scripts.map((name) => [name, script(name).content])),
+    data: Object.fromEntries(scripts.map(({ name, content }) => [name, content])),
   };
 }
 
