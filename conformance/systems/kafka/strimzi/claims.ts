@@ -119,7 +119,7 @@ export const STRIMZI_CLAIMS: readonly Claim[] = [
     'broker-disk',
     KEEPS,
     [],
-    'the only broker gets a new PVC, and waits; after the commands of the manual, it starts, and is recorded again',
+    'the only broker gets a new PVC, and waits; after the commands of the manual, it takes writes, and is recorded again',
   ),
   retain('uninstalled', DERIVED, [], 'the commands of the manual delete the running cluster, and leave its PVCs'),
 ];

@@ -50,7 +50,7 @@ async function canConnect(world: StrimziWorld, client: Client, port: number): Pr
 }
 
 export async function expectHealthy({ cluster }: StrimziWorld): Promise<void> {
-  const { exitCode, out, err } = await status(cluster, '-n', NAMESPACE);
+  const { exitCode, out, err } = await status(cluster, '-n', NAMESPACE, '--deep');
   expected(exitCode === 0 && /events +Kafka.* healthy/.test(out), `status: ${out}${err}`);
 }
 

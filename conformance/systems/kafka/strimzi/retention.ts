@@ -4,6 +4,7 @@ import { expectHealthy, readAll, uninstall, writeRecords } from './options';
 import { API_VERSION, PATIENCE_SECONDS, StrimziWorld } from './world';
 import { command } from '../../../harness/artifacts/command';
 import { volumeFolder } from '../../../harness/cluster/volumes';
+import { status } from '../../../harness/commands';
 import { runCommands } from '../../../harness/documented';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { isReady } from '../../../harness/kubernetes/status';
@@ -11,6 +12,7 @@ import { kubectlWithFile } from '../../../harness/manifest-file';
 import { poll } from '../../../harness/poll';
 import { Figures, seconds } from '../../../harness/record';
 import { expectRecord, expectWaiting, permitEmptyStart } from '../experiments/empty-volumes';
+import { electUncleanly } from '../runbook';
 
 const OBJECTS = declare({ hasDefaults: true });
 const OF_CLUSTER = OBJECTS.filter(({ kind }) => kind !== 'Deployment');
@@ -109,7 +111,7 @@ export async function deleteClaimsAndApply(world: StrimziWorld): Promise<Figures
   return { ...figures, ...(await readAll(world, 'team-facts')) };
 }
 
-/** The broker has shut down cleanly, so its partitions get no leader afterwards without an unclean election. */
+/** Kafka elects the empty broker by itself only in some runs, so the manual's election follows. */
 export async function loseBrokerDisk(world: StrimziWorld): Promise<Figures> {
   await replaceDisk(world, MEMBERS[0]);
   const broker = { ...PODS, labels: `${PODS.labels},strimzi.io/broker-role=true` };
@@ -117,7 +119,11 @@ export async function loseBrokerDisk(world: StrimziWorld): Promise<Figures> {
   await permitEmptyStart(world.cluster, NAMESPACE);
   const back = await seconds(() => world.api.applyAll(OBJECTS).then(() => allReady(world)));
   await expectRecord(world.cluster, NAMESPACE);
-  return { ...figures, back };
+  process.stdout.write((await status(world.cluster, '-n', NAMESPACE)).out);
+  await electUncleanly(world.cluster, NAMESPACE, MEMBERS[0]);
+  await writeRecords(world);
+  await expectHealthy(world);
+  return { ...figures, back, ...(await readAll(world, 'team-facts')) };
 }
 
 export async function uninstallCluster(world: StrimziWorld): Promise<Figures> {
