@@ -48,7 +48,7 @@ export async function assessStatus(
       if (!system || !entry.members?.some(({ isReady }) => isReady)) return [entry];
       const answer = await checks.run(system, view, logs);
       const found = 'value' in answer ? answer.value : await logs.search(system, answer.failure);
-      const refusals = await logs.findRefusedLogins(system, found.users);
+      const refusals = await logs.findRefusals(system, groups[i].objects, found);
       const evidence = { ...found, problems: [...found.problems, ...refusals] };
       return [await logs.explain(judgeGroup(groups[i], prepared, view, evidence), system, evidence.impaired)];
     }),

@@ -7,15 +7,13 @@ import { Evidence, findMembers } from './system';
 import { ClusterView, findLiveDefinition } from './view';
 import { volumeProblems } from './volumes';
 import { namespaceOf } from '../../core/manifests/kube-object';
-import { Fault, HealthCheck, CheckOutput, findVolumeFault, serverArguments } from '../../support/model/live';
+import { Fault, HealthCheck, CheckOutput, findFact, findVolumeFault, serverArguments } from '../../support/model/live';
 import { System } from '../../support/model/system';
 import { FORBIDDEN, Kubectl, KubectlResult } from '../cluster/kubectl';
 import { valueOrUndefined } from '../cluster/lists';
 
 /** The refusals of `kubectl exec` by RBAC, by a policy of admission, and by a proxy without streams. */
 const REFUSAL = new RegExp(`^${FORBIDDEN}$|denied (the )?request|Upgrade request required`);
-
-const NO_CHECKS = 'no health checks';
 
 /** Asks the servers. It remembers those that the user may not ask, so that `--wait` does not fill the audit log. */
 export class HealthChecks {
@@ -30,9 +28,7 @@ export class HealthChecks {
   /** Runs the health checks in the Ready members of a system, or returns the reason for not asking them. */
   public async run(system: System, view: ClusterView, logs: ServerLogs): Promise<KubectlResult<Evidence>> {
     const live = findLiveDefinition(system);
-    if (!live?.deepHealth) {
-      return this.isRequired ? { value: await searchUnaskable(system, logs) } : { failure: NO_CHECKS };
-    }
+    if (!live?.deepHealth) return this.leaveUnasked(system, logs, 'no health checks');
     const key = `${namespaceOf(system.objects[0])} ${system.family} ${system.name}`;
     const members = findMembers(system, view) ?? [];
     const ready = members.filter(({ isReady }) => isReady);
@@ -43,6 +39,8 @@ export class HealthChecks {
       return { failure: 'exec is forbidden' };
     }
     const answers = results.flatMap((result) => valueOrUndefined(result) ?? []);
+    const obstacle = answers.map((output) => findFact(output, 'unasked')).find(Boolean);
+    if (obstacle) return this.leaveUnasked(system, logs, obstacle);
     const outputs = await Promise.all(answers.map((output) => logs.withLoggedFacts(output, live)));
     const isComplete = outputs.length === checks.length;
     const faults = live.deepHealth.faults({ system, members, outputs, isComplete, inventory: view.inventory });
@@ -58,16 +56,15 @@ export class HealthChecks {
     const users = outputs.flatMap(({ facts }) => facts.get('user') ?? []);
     return { value: { impaired: membersWith('impaired'), endangered: membersWith('endangered'), users, problems } };
   }
-}
 
-async function searchUnaskable(system: System, logs: ServerLogs): Promise<Evidence> {
-  const evidence = await logs.search(system, NO_CHECKS);
-  const text = `its servers can't be asked: ${NO_CHECKS}`;
-  const next = 'name only the other systems, or omit --deep';
-  return {
-    ...evidence,
-    problems: [...evidence.problems, { state: 'unknown', subjects: [], text, next, isFinal: true }],
-  };
+  private async leaveUnasked(system: System, logs: ServerLogs, reason: string): Promise<KubectlResult<Evidence>> {
+    if (!this.isRequired) return { failure: reason };
+    const evidence = await logs.search(system, reason);
+    const text = `its servers can't be asked: ${reason}`;
+    const next = 'name only the other systems, or omit --deep';
+    const problem: StatusProblem = { state: 'unknown', subjects: [], text, next, isFinal: true };
+    return { value: { ...evidence, problems: [...evidence.problems, problem] } };
+  }
 }
 
 async function runHealthCheck(

@@ -1,5 +1,5 @@
 /*
- * Searches the logs of Ready members: for refused writes and logins, for their own troubles if they can't be asked, and
+ * Searches the logs of Ready members: for refused writes and users, for their own troubles if they can't be asked, and
  * for those of other members.
  */
 
@@ -28,7 +28,7 @@ const LIMITS = ['--since=1h', '--tail=1000', '--limit-bytes=2000000'];
 const FULL_VOLUME = /^(?!.*shared memory).*: No space left on device/;
 
 /** Fewer refusals in a minute may be a person's slips. */
-const MIN_REFUSED_LOGINS = 3;
+const MIN_REFUSALS = 3;
 
 interface LogLine {
   readonly time: string;
@@ -111,21 +111,23 @@ export class ServerLogs {
   }
 
   /**
-   * The refusals of `users` put the system at risk, because an application probably fails. Those of unknown and revoked
-   * users are remarks.
+   * The refusals of declared users put the system at risk, because an application probably fails. Those of unknown and
+   * revoked users are remarks.
    */
-  public async findRefusedLogins(system: System, users: readonly string[] = []): Promise<StatusProblem[]> {
-    const pattern = findLiveDefinition(system)?.refusedLogin;
-    if (!pattern) return [];
+  public async findRefusals(system: System, objects: readonly KubeObject[], found: Evidence): Promise<StatusProblem[]> {
+    const refusals = findLiveDefinition(system)?.refusals;
+    if (!refusals) return [];
+    const { pattern, text } = refusals;
+    const users = refusals.declaredUsers?.(objects) ?? found.users ?? [];
     const ready = (findMembers(system, this.view) ?? []).filter(({ isReady }) => isReady);
     const since = new Date(this.view.now - MINUTE * 1000).toISOString();
     const logs = await Promise.all(ready.map((member) => this.readPeer(member, since)));
     return [...groupByKeys(logs.flat(), (line) => pattern.exec(line)?.slice(1) ?? [])]
-      .filter(([, lines]) => lines.length >= MIN_REFUSED_LOGINS)
+      .filter(([, lines]) => lines.length >= MIN_REFUSALS)
       .map(([user, lines]) => ({
         state: users.includes(user) ? 'at-risk' : 'healthy',
         subjects: [`the user ${user}`],
-        text: `has failed to log in ${lines.length} times in the last minute`,
+        text: `${text} ${lines.length} times in the last minute`,
         next: 'see docs/troubleshooting.md#authentication-failed-or-permission-denied',
       }));
   }

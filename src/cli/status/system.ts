@@ -163,18 +163,19 @@ function judgeAvailability(
   const verdict = survives && (findPresentProblem(present) ?? findGuaranteeProblem(system, forecast, survives, view));
   const serves = survives && present.verdict === 'serves';
   return {
-    summary: [describeReadyMembers(members), ...(serves ? [describeSurvival(survives)] : [])],
+    summary: [describeReadyMembers(members, impaired), ...(serves ? [describeSurvival(survives)] : [])],
     problems: [...(verdict ? [{ ...verdict, isSymptom: true }] : []), ...causes],
     survives,
     drains: drainVerdicts(group, system, members, forecast, view, evidence, missing),
   };
 }
 
-function describeReadyMembers(members: readonly RunningPod[]): string {
+function describeReadyMembers(members: readonly RunningPod[], impaired: ReadonlySet<string>): string {
   const ready = members.filter(({ isReady }) => isReady);
   const zones = new Set(ready.map(({ zone }) => zone)).size;
   const where = hasKnownZones(members) && ready.length > 1 ? ` in ${formatCount(zones, 'zone')}` : '';
-  return `${ready.length} of ${members.length} Ready${where}`;
+  const failing = impaired.size > 0 ? `, but the health checks fail for ${impaired.size}` : '';
+  return `${ready.length} of ${members.length} Ready${where}${failing}`;
 }
 
 function describeSurvival(survives: Record<Loss, Outlook>): string {

@@ -20,7 +20,10 @@ export interface RunningPod extends MemberPod {
   readonly isReady: boolean;
 }
 
-/** A read-only script that runs in a member. It prints facts, each as a line with a key, a space and a value. */
+/**
+ * A read-only script that runs in a member. It prints facts, each as a line with a key, a space and a value. The fact
+ * `unasked` has a reason for not asking the servers.
+ */
 export interface HealthCheck {
   /** The members in which the script is tried in turn, until it succeeds in one. */
   readonly candidates: readonly RunningPod[];
@@ -82,6 +85,16 @@ export interface LogSign {
   readonly runbook: string;
 }
 
+/** The log lines about a refused user. */
+export interface Refusals {
+  /** Its first group is the user. */
+  readonly pattern: RegExp;
+  /** It continues the sentence that begins with the user. */
+  readonly text: string;
+  /** Returns the users in the objects of a system, unless its health checks print them as the fact `user`. */
+  declaredUsers?(objects: readonly KubeObject[]): string[];
+}
+
 /** An object that the resource of an operator needs. */
 export interface NeededObject {
   /** With its group: `postgresql.cnpg.io/Pooler`. */
@@ -124,8 +137,7 @@ export interface LiveDefinition {
   readonly logSigns?: readonly LogSign[];
   /** The log lines of the last minute that are added to a member's facts. The value is the first group. */
   readonly loggedFacts?: Readonly<Record<string, RegExp>>;
-  /** A log line about a refused login. Its first group is the user. */
-  readonly refusedLogin?: RegExp;
+  readonly refusals?: Refusals;
   /** The threshold of its alert for a filling volume. @default MIN_FREE_VOLUME_RATIO */
   readonly minFreeVolumeRatio?: number;
   /** The custom resources with the backups of an operator, and a function that reads them. */

@@ -132,6 +132,11 @@ test.each<[string, Answers, RegExp]>([
     /^down\nevents-broker-0 is the only in-sync[^\n]*$/,
   ],
   [
+    'a partition has no leader',
+    { partitions: 'under-min-isr orders-0 ,0, ,, ,, ,, ,none,' },
+    /^down\nno broker leads 1 partition \(orders-0\)$/,
+  ],
+  [
     'a controller is cut off',
     { quorum: QUORUM.replace('1001 disk Follower 20', '1001 disk Follower 60000') },
     /^at-risk\n[^]*controller-1 does not follow/,

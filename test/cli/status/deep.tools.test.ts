@@ -83,3 +83,44 @@ describe('the count of kills for memory', () => {
     expect(result).toMatchObject({ status: 0, stdout: expected });
   });
 });
+
+describe('the guard of the checks on Strimzi', () => {
+  const folders = new Folders();
+  afterAll(() => folders.remove());
+  const MIB = 2 ** 20;
+  const version2 = (limit: string, used: number) => ({
+    'memory.max': `${limit}\n`,
+    'memory.stat': `anon ${used * MIB}\nfile ${900 * MIB}\nanon_thp 0\n`,
+  });
+  const version1 = (used: number) => ({
+    'memory/memory.limit_in_bytes': `${1024 * MIB}\n`,
+    'memory/memory.stat': `rss 1\ntotal_rss ${used * MIB}\ntotal_rss_huge 0\n`,
+  });
+
+  test.each([
+    ['has room', 'broker', 'partitions', version2(`${1024 * MIB}`, 824), /^asked/],
+    ['has none', 'broker', 'partitions', version2(`${1024 * MIB}`, 825), /^unasked they lack 200 MiB/],
+    ['needs none for its volume', 'broker', 'volume', version2(`${512 * MIB}`, 500), /^asked/],
+    ['has no limit', 'broker', 'partitions', version2('max', 825), /^asked/],
+    ['has two roles', 'broker,controller', 'quorum', version2(`${1024 * MIB}`, 700), /^unasked they lack 400 MiB/],
+    ['has room with version 1 of cgroups', 'controller', 'quorum', version1(700), /^asked/],
+    ['has none with version 1', 'controller', 'quorum', version1(900), /^unasked they lack/],
+    ['lacks the functions', 'broker', 'volume', { functions: undefined }, /^unasked their manifests lack/],
+  ])('a member that %s', (name, roles, subject, files, expected) => {
+    const home = `${folders.home}/${name}`;
+    for (const [file, text] of Object.entries({ functions: '', properties: `process.roles=${roles}\n`, ...files })) {
+      if (text !== undefined) folders.write(`${name}/${file}`, text);
+    }
+    const script = `${readScript('kafka/commands/scripts/strimzi-guard.sh')}echo asked`;
+    const { stdout } = spawnSync('bash', ['-c', script, 'status', subject], {
+      env: {
+        PATH: process.env.PATH,
+        CGROUP: home,
+        FUNCTIONS: `${home}/functions`,
+        SERVER_PROPERTIES: `${home}/properties`,
+      },
+      encoding: 'utf8',
+    });
+    expect(stdout).toMatch(expected);
+  });
+});

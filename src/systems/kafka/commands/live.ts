@@ -1,7 +1,8 @@
 import { join } from 'path';
 import { formatCount } from '../../../core/guarantees/words';
+import { KubeObject } from '../../../core/manifests/kube-object';
 import { groupByKeys } from '../../../core/manifests/lookups';
-import { asMaps } from '../../../core/manifests/value';
+import { asMaps, at } from '../../../core/manifests/value';
 import { scriptReader } from '../../../core/script/script-folder';
 import {
   execArguments,
@@ -15,11 +16,13 @@ import {
   isOnlyFull,
   RunningPod,
 } from '../../../support/model/live';
+import { podSpecOf } from '../../../support/model/read/workload';
 import { formatShortList } from '../../../support/model/words';
 
 const readScript = scriptReader(join(__dirname, 'scripts'));
 
 const PAGE = 'docs/runbooks/kafka.md';
+const RUNBOOKS = { volume: `${PAGE}#kafkavolumefull`, job: `${PAGE}#kafkajobfailed` };
 
 /** The check fails in a member that is cut off, so a second one is tried. */
 const MAX_MEMBERS_TRIED = 2;
@@ -27,35 +30,73 @@ const MAX_MEMBERS_TRIED = 2;
 const MAX_LAG_MILLISECONDS = 10_000;
 
 const LIST_TOPICS =
-  '. /run/member/files/kafka-member.sh; kafka_tool 60 kafka-topics.sh --bootstrap-server "$(own_name):$BROKER_PORT" ' +
+  'kafka_tool 60 kafka-topics.sh --bootstrap-server "$(own_name):$BROKER_PORT" ' +
   '--command-config "$(admin_configuration 60)" --describe';
 
-export const KAFKA_LIVE: LiveDefinition = {
-  deepHealth: {
-    checks: (ready) =>
-      [
-        healthCheck('quorum', membersWithRole('controller', ready)),
-        healthCheck('partitions', membersWithRole('broker', ready)),
-        ...ready.map((member) => healthCheck('volume', [member])),
-      ].filter(({ candidates }) => candidates.length > 0),
-    faults: (results) => [
-      ...results.outputs.flatMap(volumeFaults),
-      ...partitionFaults(results),
-      ...quorumFaults(results),
-    ],
-  },
-  clientArguments: (ready) => execArguments(membersWithRole('broker', ready)[0] ?? ready[0], 'bash', '-c', LIST_TOPICS),
-  runbooks: { volume: `${PAGE}#kafkavolumefull`, job: `${PAGE}#kafkajobfailed` },
-};
+/** The user's name in a principal, with or without a certificate. */
+const PRINCIPAL = /User:(?:CN=)?([^,\s]+)/;
 
-function healthCheck(subject: string, members: readonly RunningPod[]): HealthCheck {
-  const script = healthCheckScript(readScript('health.sh'));
-  return { candidates: members.slice(0, MAX_MEMBERS_TRIED), script, args: [subject], timeoutSeconds: 110 };
+/**
+ * The refusals that stop a producer or a consumer: StandardAuthorizerData.logAuditMessage. Clients get over others,
+ * such as that of a topic's settings.
+ */
+const DENIED = new RegExp(
+  `Principal = ${PRINCIPAL.source}\\S* is Denied operation = (?:READ|WRITE|DESCRIBE .* request = (?:Metadata|FindCoordinator)) `,
+);
+
+interface Backend {
+  /** The file in a member with the functions of kafka-member.sh. */
+  readonly functions: string;
+  /** A script that may end a health check before it sources that file. */
+  readonly guardScript?: string;
+  declaredUsers(objects: readonly KubeObject[]): string[];
+}
+
+export function kafkaLive({ functions, guardScript, declaredUsers }: Backend): LiveDefinition {
+  const healthCheck = (subject: string, members: readonly RunningPod[]): HealthCheck => ({
+    candidates: members.slice(0, MAX_MEMBERS_TRIED),
+    script: healthCheckScript(
+      `FUNCTIONS=${functions}\n${guardScript ? readScript(guardScript) : ''}${readScript('health.sh')}`,
+    ),
+    args: [subject],
+    timeoutSeconds: 110,
+  });
+  return {
+    deepHealth: {
+      checks: (ready) =>
+        [
+          healthCheck('quorum', membersWithRole('controller', ready)),
+          healthCheck('partitions', membersWithRole('broker', ready)),
+          ...ready.map((member) => healthCheck('volume', [member])),
+        ].filter(({ candidates }) => candidates.length > 0),
+      faults: (results) => [
+        ...results.outputs.flatMap(volumeFaults),
+        ...partitionFaults(results),
+        ...quorumFaults(results),
+      ],
+    },
+    refusals: { pattern: DENIED, text: 'has been denied access', declaredUsers },
+    clientArguments: (ready) =>
+      execArguments(membersWithRole('broker', ready)[0] ?? ready[0], 'bash', '-c', `. ${functions}; ${LIST_TOPICS}`),
+    runbooks: RUNBOOKS,
+  };
+}
+
+export const KAFKA_LIVE = kafkaLive({ functions: '/run/member/files/kafka-member.sh', declaredUsers: usersOfJob });
+
+/** The Job has the principals in a variable, or in ConfigMaps if they are many. */
+function usersOfJob(objects: readonly KubeObject[]): string[] {
+  const variables = objects.flatMap((one) => asMaps(podSpecOf(one).containers)).flatMap(({ env }) => asMaps(env));
+  const lists = [
+    ...variables.filter(({ name }) => name === 'PRINCIPALS').map(({ value }) => value),
+    ...objects.map((one) => at(one, 'data', 'PRINCIPALS')),
+  ];
+  return lists.flatMap((list) => String(list).split('\n')).flatMap((line) => PRINCIPAL.exec(line)?.[1] ?? []);
 }
 
 function volumeFaults(output: CheckOutput): Fault[] {
   const text = findVolumeFault(output);
-  const runbook = output.facts.has('stalled-seconds') ? `${PAGE}#kafkabrokerstalled` : KAFKA_LIVE.runbooks.volume;
+  const runbook = output.facts.has('stalled-seconds') ? `${PAGE}#kafkabrokerstalled` : RUNBOOKS.volume;
   const effect = isOnlyFull(output) ? 'endangered' : 'impaired';
   return text ? [{ effect, member: output.member.name, text, runbook }] : [];
 }
@@ -65,9 +106,10 @@ function membersWithRole(role: string, members: readonly RunningPod[]): RunningP
   return members.filter(({ pool }) => pool.role.includes(role));
 }
 
-function nodeIdOf({ object, ordinal }: RunningPod): string {
-  const offset = asMaps(object?.spec.containers[0].env).find(({ name }) => name === 'NODE_ID_OFFSET');
-  return String(Number(offset?.value ?? 0) + ordinal);
+/** The name of a pod ends with its ordinal, and on Strimzi with its node ID. */
+function nodeIdOf(member: RunningPod): string {
+  const offset = asMaps(member.object?.spec.containers[0].env).find(({ name }) => name === 'NODE_ID_OFFSET');
+  return String(Number(offset?.value ?? 0) + Number(member.name.split('-').at(-1)));
 }
 
 function factRows({ outputs }: CheckResults, key: string): string[][] {
@@ -76,6 +118,7 @@ function factRows({ outputs }: CheckResults, key: string): string[][] {
 
 interface Partition {
   readonly name: string;
+  readonly hasLeader: boolean;
   readonly inSync: readonly string[];
   /** The replicas that are neither in sync nor still being added. */
   readonly lagging: readonly string[];
@@ -83,18 +126,26 @@ interface Partition {
 
 function readPartitions(results: CheckResults, key: string): Partition[] {
   return factRows(results, key).map(([name, ...lists]) => {
-    const [replicas, inSync, adding] = lists.map((ids) => ids.split(',').filter(Boolean));
-    return { name, inSync, lagging: replicas.filter((id) => !inSync.includes(id) && !adding.includes(id)) };
+    const [replicas, inSync, adding, , leader] = lists.map((ids) => ids.split(',').filter(Boolean));
+    const lagging = replicas.filter((id) => !inSync.includes(id) && !adding.includes(id));
+    return { name, hasLeader: leader?.[0] !== 'none', inSync, lagging };
   });
+}
+
+function formatPartitions(partitions: readonly Partition[]): string {
+  const names = partitions.map(({ name }) => name);
+  return `${formatCount(names.length, 'partition')} (${formatShortList(names, 2)})`;
 }
 
 function partitionFaults(results: CheckResults): Fault[] {
   const ready = membersWithRole('broker', results.members).filter(({ isReady }) => isReady);
   const underMinIsr = readPartitions(results, 'under-min-isr');
-  const names = `${formatCount(underMinIsr.length, 'partition')} (${formatShortList(
-    underMinIsr.map(({ name }) => name),
-    2,
-  )})`;
+  const offline = underMinIsr.filter(({ hasLeader }) => !hasLeader);
+  if (offline.length > 0) {
+    const text = `no broker leads ${formatPartitions(offline)}`;
+    return [{ effect: 'blocked', text, runbook: `${PAGE}#kafkaofflinepartitions` }];
+  }
+  const names = formatPartitions(underMinIsr);
   const isolated = findIsolatedLeader(underMinIsr, ready);
   if (isolated) {
     const text = `is the only in-sync replica of ${names}, although the others are Ready; they refuse writes`;

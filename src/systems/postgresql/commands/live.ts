@@ -101,8 +101,11 @@ export const POSTGRESQL_LIVE: LiveDefinition = {
     ...LOGGED_REFUSALS,
     'failed-write': /\b(ERROR|FATAL|PANIC)\b(?!.*shared memory).*: No space left on device/,
   },
-  // CloudNativePG escapes the quotes
-  refusedLogin: /(?:password authentication failed for user|role(?= \S+ is not permitted to log in)) \\?"([\w-]+)\\?"/,
+  refusals: {
+    text: 'has failed to log in',
+    // CloudNativePG escapes the quotes
+    pattern: /(?:password authentication failed for user|role(?= \S+ is not permitted to log in)) \\?"([\w-]+)\\?"/,
+  },
   clientArguments: ([server]) => execArguments(server, 'psql'),
   runbooks: {
     volume: `${ALERTS_PAGE}#postgresvolumefilling`,

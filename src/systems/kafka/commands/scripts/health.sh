@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154 # kafka-member.sh sets quorum, partitions and reason
-# Asks Kafka with the functions and the credentials of a member's probes. Fails with the reason if a tool does.
+# Asks Kafka with the functions of kafka-member.sh, from the file $FUNCTIONS. Fails with the reason if a tool does.
 #   health.sh volume      prints the facts of report_volume
 #   health.sh quorum      prints `node ID DIRECTORY STATUS MILLISECONDS-BEHIND` for each controller and broker
 #   health.sh partitions  prints `under-replicated` and `under-min-isr`, each with `PARTITION REPLICAS ISR ADDING ELR LEADER`
@@ -7,7 +7,7 @@
 TOOL_SECONDS=45
 
 # shellcheck source=/dev/null
-. /run/member/files/kafka-member.sh || exit
+. "$FUNCTIONS" || exit
 
 fail() {
   echo "$reason" >&2
@@ -27,7 +27,7 @@ report_partitions() {
 }
 
 if [ "$1" = volume ]; then
-  report_volume "$DATA_DIR" meta.properties
+  report_volume "$DATA_DIR" meta.properties "${DATA_DIRS[@]:1}"
   exit
 fi
 

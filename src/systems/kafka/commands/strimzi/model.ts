@@ -1,3 +1,4 @@
+import { STRIMZI_LIVE } from './live';
 import { KubeObject, labelOf } from '../../../../core/manifests/kube-object';
 import { memoize } from '../../../../core/manifests/lookups';
 import { Fields, asMaps } from '../../../../core/manifests/value';
@@ -27,6 +28,7 @@ export const STRIMZI: OperatorDefinition = {
   kinds: ['kafka.strimzi.io/Kafka'],
   relatedKinds: ['kafka.strimzi.io/KafkaNodePool', 'kafka.strimzi.io/KafkaTopic'],
   keptClaims: { label: 'strimzi.io/cluster', system: 'kafka' },
+  live: STRIMZI_LIVE,
   sources: ['https://strimzi.io/docs/operators/latest/deploying', 'https://github.com/strimzi/drain-cleaner'],
 
   read(resource, inventory) {

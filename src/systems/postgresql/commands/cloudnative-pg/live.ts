@@ -88,7 +88,7 @@ export const CLOUDNATIVE_PG_LIVE: LiveDefinition = {
   },
   logSigns: INSTANCE_LOG_SIGNS,
   loggedFacts: POSTGRESQL_LIVE.loggedFacts,
-  refusedLogin: POSTGRESQL_LIVE.refusedLogin,
+  refusals: POSTGRESQL_LIVE.refusals,
 
   clientArguments(ready, { objects: [cluster] }) {
     const primary = ready.find(({ name }) => name === at(cluster, 'status', 'currentPrimary'));
