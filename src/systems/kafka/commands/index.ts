@@ -45,6 +45,14 @@ export const KAFKA_SUPPORT: SystemSupport = {
       nextStep: 'see docs/kafka/changes.md#recover-from-the-loss-of-all-volumes',
       isRootCause: true,
     },
+    {
+      // empty-volume.sh
+      pattern: /^waiting: this volume is empty, but this broker was the last leader/,
+      isWait: true,
+      text: 'its volume is empty, but it was the last leader of partitions',
+      nextStep: 'see docs/kafka/changes.md#restore-a-lost-disk',
+      isRootCause: true,
+    },
   ],
   usageReaders: KAFKA_USAGE,
   profiles: [KAFKA_PROFILE],
