@@ -153,6 +153,7 @@ const COUNTS = {
   definitions: '# CRD(s)',
   deleted: '# deleted',
   domains: '# domain(s)',
+  elections: '# election(s) by hand',
   evicted: '# pod(s) may be evicted',
   evictedKeys: '# key(s) evicted',
   fabrics: '# fabric(s)',

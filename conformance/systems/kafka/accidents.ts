@@ -17,8 +17,9 @@ import {
 /** The repair is that of the manual: the Job runs again. */
 const REMOVED_ACLS: Accident = {
   event: "a person removes the ACLs of a client's topic",
-  async begin({ cluster, namespace, objects }) {
-    await runRunbookCommand(cluster, namespace, `kafka kafka-acls.sh --remove --force --topic ${TOPIC}`);
+  async begin({ cluster, namespace, member, objects }) {
+    const broker = (await cluster.api.get('v1', 'Pod', member.pod, namespace))!;
+    await runRunbookCommand(cluster, broker, `kafka kafka-acls.sh --remove --force --topic ${TOPIC}`);
     return async () => {
       await runCommands(cluster, `kubectl delete jobs -n ${namespace} -l app.kubernetes.io/instance=${CLUSTER}`);
       await cluster.api.applyAll(objects);

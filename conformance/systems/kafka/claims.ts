@@ -141,7 +141,7 @@ export const KAFKA_CLAIMS: readonly Claim[] = [
       `lose-disks-${ordinal}`,
       KEEPS,
       [Rule.REPLICATION_ACKNOWLEDGED_COPIES, Rule.STORAGE_DURABLE],
-      `all members restart, broker ${ordinal} and controller ${ordinal} with empty disks`,
+      `all members restart, broker ${ordinal} and controller ${ordinal} with empty disks; if that broker waits, the manual's election follows`,
     ),
   ),
   kafka('laggard-first', KEEPS, [Rule.ELECTION_CLEAN], 'all brokers stop, and one that missed messages returns first'),

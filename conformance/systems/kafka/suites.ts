@@ -33,6 +33,7 @@ export const KAFKA_SUITES: readonly Suite[] = [
     file: 'systems/kafka/tests/kafka.test.ts',
     about: 'Kafka keeps its guarantees during maintenance and failures',
     worlds: [THREE, SIX, GUARDED],
+    commands: ['status'],
     powerOverNodes: true,
     nodes: true,
     long: true,

@@ -1,4 +1,5 @@
 // Simulates failures of processes, zones and disks.
+import { replaceLastLeader } from './empty-volumes';
 import { Figures, underLoad } from './experiment';
 import { REQUEST_TIMEOUT_SECONDS } from './maintenance';
 import { LocalCluster } from '../../../harness/cluster/cluster';
@@ -58,8 +59,13 @@ export async function killAll(cluster: LocalCluster, world: KafkaWorld): Promise
 }
 
 /** Restarts all members, with empty disks for the broker and the controller of one ordinal. */
-export function loseDisks(cluster: LocalCluster, world: KafkaWorld, ordinal: number): Promise<Figures> {
-  return restartAll(cluster, world, (before) => world.allReady(PATIENCE_SECONDS, before), ordinal);
+export async function loseDisks(cluster: LocalCluster, world: KafkaWorld, ordinal: number): Promise<Figures> {
+  let elections = 0;
+  const back = async (before: KubeObject[]) => {
+    elections = Number(await replaceLastLeader(cluster, world, ordinal));
+    await world.allReady(PATIENCE_SECONDS, before);
+  };
+  return { ...(await restartAll(cluster, world, back, ordinal)), elections };
 }
 
 /**

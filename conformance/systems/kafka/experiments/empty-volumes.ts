@@ -1,4 +1,4 @@
-// The loss of all volumes of some members, on any backend.
+// The loss of the volumes of some members, on any backend.
 import { setTimeout as sleep } from 'timers/promises';
 import { LocalCluster } from '../../../harness/cluster/cluster';
 import { status } from '../../../harness/commands';
@@ -9,6 +9,8 @@ import { isReady } from '../../../harness/kubernetes/status';
 import { poll } from '../../../harness/poll';
 import { Figures } from '../../../harness/record';
 import { CLUSTER } from '../declaration';
+import { electUncleanly } from '../runbook';
+import { KafkaWorld, PATIENCE_SECONDS } from '../world';
 
 /** Longer than members with empty volumes need to become Ready if nothing stops them. */
 const OBSERVED_SECONDS = 45;
@@ -37,6 +39,28 @@ export async function expectWaiting(cluster: LocalCluster, members: Selection, c
 export function permitEmptyStart(cluster: LocalCluster, namespace: string): Promise<void> {
   const commands = documentedCommands('kafka/changes.md', 'Recover from the loss of all volumes');
   return runCommands(cluster, commands.replaceAll('-n orders', `-n ${namespace}`));
+}
+
+/**
+ * Follows the manual if an empty broker waits because Kafka has fenced it last, and returns whether it did. Kafka
+ * chooses that order.
+ */
+export async function replaceLastLeader(cluster: LocalCluster, world: KafkaWorld, ordinal: number): Promise<boolean> {
+  const logOf = async (broker: number) => {
+    const pod = await world.member('broker', broker);
+    return world.api.logs(world.namespace, pod.metadata.name, world.containerOf(pod));
+  };
+  const hasStarted = async (broker: number) => (await logOf(broker)).includes('Kafka Server started');
+  const isWaiting = async () => (await logOf(ordinal)).includes('was the last leader');
+  const others = [0, 1, 2].filter((broker) => broker !== ordinal);
+  const isDecided = async () =>
+    (await Promise.all(others.map(hasStarted))).every(Boolean) && ((await isWaiting()) || hasStarted(ordinal));
+  await poll('the empty broker starts or waits', isDecided, { seconds: PATIENCE_SECONDS, pauseMs: 2000 });
+  if (!(await isWaiting())) return false;
+  const { out } = await status(cluster, '-n', world.namespace);
+  expected(/ down .*\n.*was the last leader/.test(out) && out.includes('#restore-a-lost-disk'), `status: ${out}`);
+  await electUncleanly(cluster, await world.member('broker', others[0]));
+  return true;
 }
 
 export async function expectRecord({ api }: LocalCluster, namespace: string): Promise<void> {

@@ -38,7 +38,7 @@ export const STRIMZI_CLAIMS: readonly Claim[] = [
     'lose-disks',
     KEEPS,
     [Rule.REPLICATION_ACKNOWLEDGED_COPIES],
-    'all members are killed, and a broker and a controller return with empty volumes',
+    'all members are killed, and a broker and a controller return with empty volumes; if that broker waits, the election of the manual follows',
     'all members crash, and two lose their volumes',
   ),
   main('scale-out', SERVES, [Rule.REPLICATION_COPIES], 'Cruise Control fills a fourth broker, and no other restarts'),

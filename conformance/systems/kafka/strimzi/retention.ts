@@ -120,7 +120,7 @@ export async function loseBrokerDisk(world: StrimziWorld): Promise<Figures> {
   const back = await seconds(() => world.api.applyAll(OBJECTS).then(() => allReady(world)));
   await expectRecord(world.cluster, NAMESPACE);
   process.stdout.write((await status(world.cluster, '-n', NAMESPACE)).out);
-  await electUncleanly(world.cluster, NAMESPACE, MEMBERS[0]);
+  await electUncleanly(world.cluster, await world.broker());
   await writeRecords(world);
   await expectHealthy(world);
   return { ...figures, back, ...(await readAll(world, 'team-facts')) };

@@ -4,7 +4,8 @@
 # Guarantees:
 # - Once record.sh has recorded the cluster, a member with an empty volume starts only beside members that run, from which it can copy.
 #   Those had data, or have started by the same rule.
-# - Until then the container keeps running, and the server starts without a back-off when they run, or when the record is deleted.
+# - With wait_until_replaced, an empty broker starts only when Kafka can't make it the leader of a partition that has other replicas.
+# - Until then the container keeps running, and the server starts without a back-off then, or when the record is deleted.
 # - A member that has run on its volume never waits.
 #
 # Environment: RECORD_DIR, the optional mount of the record.
@@ -52,6 +53,35 @@ wait_for_peers() {
 # wait_for_broker HOST:PORT: Kafka would let an empty broker lead the partitions that have no other replica left.
 wait_for_broker() {
   wait_for_peers 'no other broker runs' 1 "$1"
+}
+
+# wait_until_replaced HOST:PORT NODE-ID: asks the other brokers, with the functions of kafka-member.sh.
+#
+# After all brokers have crashed, Kafka elects the one that it has fenced last, even with an empty volume, and the others then delete their
+# records: PartitionChangeBuilder.canElectLastKnownLeader. Without eligible leader replicas, that broker stays in the ISR, with the same
+# effect. Only a person can choose another replica, because it may have been out of sync. A broker that has left both lists can't return to
+# them before it starts, so an outdated answer is safe.
+wait_until_replaced() {
+  local state logged='' TOOL_MEMORY_PERCENT=60
+  # shellcheck disable=SC2154 # describe_partitions sets reason and partitions
+  while [ -e "$RECORD_DIR/initialized" ]; do
+    if BOOTSTRAP=$1 describe_partitions 60; then
+      state=$(awk -v id=",$2," '
+        $2 == id { next }
+        $6 == ",none," && index($3 $7, id) { offline++ }
+        index($3, id) { in_sync++ }
+        END {
+          if (offline) print "this broker was the last leader of partitions. See docs/kafka/changes.md#restore-a-lost-disk"
+          else if (in_sync) print "Kafka still counts this broker as in sync"
+        }' <<< "$partitions")
+      [ -n "$state" ] || return 0
+    else
+      state="the other brokers can't be asked: $reason"
+    fi
+    [ "$state" = "$logged" ] || echo "waiting: this volume is empty, but $state"
+    logged=$state
+    sleep "$PEER_PAUSE_SECONDS"
+  done
 }
 
 # wait_for_quorum HOST:PORT...: empty voters of a static quorum would elect a leader without the metadata.

@@ -143,17 +143,17 @@ FIELDS='
   }'
 
 # describe_partitions SECONDS [FILTER]: stores the partitions that `kafka-topics --describe FILTER` lists in $partitions, one per line:
-#   topic-partition replicas isr adding elr leader      (comma-separated node IDs, each list between commas: ",1,2,")
-# If it fails, $reason contains the reason.
+#   topic-partition replicas isr adding elr leader last-known-elr      (comma-separated node IDs, each list between commas: ",1,2,")
+# It asks this broker, or those at $BOOTSTRAP. If it fails, $reason contains the reason.
 describe_partitions() {
-  ask "$1" kafka-topics.sh --bootstrap-server "$(own_name):$BROKER_PORT" \
+  ask "$1" kafka-topics.sh --bootstrap-server "${BOOTSTRAP:-$(own_name):$BROKER_PORT}" \
     --command-config "$(admin_configuration "$1")" --describe "${@:2}" || return 1
   partitions=$(awk -F '\t' "$FIELDS"'
     {
       read_fields()
       if (("Partition" in field) && ("Replicas" in field) && ("Isr" in field))
         print field["Topic"] "-" field["Partition"], "," field["Replicas"] ",", "," field["Isr"] ",", "," field["Adding Replicas"] ",",
-          "," field["Elr"] ",", "," field["Leader"] ","
+          "," field["Elr"] ",", "," field["Leader"] ",", "," field["LastKnownElr"] ","
     }' <<<"$answer")
 }
 

@@ -5,6 +5,7 @@
 # Guarantees:
 # - The server waits for space in each log directory of its configuration file.
 # - If these are all empty, a controller waits for the other voters of that file, and any other member for a broker at $CDK8S_DATA_BROKERS.
+#   If $CDK8S_DATA_FUNCTIONS names a file with the functions of kafka-member.sh, a broker also waits until it can't become a leader.
 # - A pod that is deleted meanwhile ends.
 # - A volume with data keeps its cluster ID. Strimzi chooses a new ID for a Kafka resource that is created again, and the formatter would refuse the
 #   volume. It records the servers' ID when they are Ready: KafkaReconciler.clusterId.
@@ -46,6 +47,11 @@ if [[ $0 == *kafka-run-class* && " $* " == *' kafka.Kafka '* ]]; then
         *controller*) wait_for_quorum "${voters[@]#*@}" ;;
         *) wait_for_broker "${CDK8S_DATA_BROKERS:-}" ;;
       esac
+      if [ -n "$BROKER_PORT" ] && [ -n "${CDK8S_DATA_FUNCTIONS:-}" ]; then
+        # shellcheck source=strimzi-member.sh
+        SERVER_PROPERTIES=$2 && . "${BASH_SOURCE[0]%/*}/$CDK8S_DATA_FUNCTIONS"
+        wait_until_replaced "$CDK8S_DATA_BROKERS" "$(setting_values 'node\.id' "$2")"
+      fi
     fi
     for DATA_DIR in "${folders[@]}"; do
       wait_for_free_space

@@ -7,7 +7,7 @@
 #   Controllers with other empty disks join the quorum (KIP-853 --no-initial-controllers, KIP-1186 controller.quorum.auto.join.enable).
 # - A volume of another cluster is rejected before the server reads it.
 # - The server does not start on a full volume (free-space.sh).
-# - In a cluster that had data, a broker with an empty volume starts only beside another broker (empty-volume.sh).
+# - In a cluster that had data, a broker with an empty volume starts only beside another broker, and never as a leader (empty-volume.sh).
 # - A pod that is deleted during the start ends, instead of running a server until it is killed.
 # - Java becomes process 1 and gets the SIGTERM that starts the controlled shutdown. With TLS, renew.sh runs beside it.
 #
@@ -95,7 +95,10 @@ trap 'exit 143' TERM # process 1 ignores a signal that it does not handle
 exit_if_stopping
 wait_for_free_space
 wait_for_own_name || refuse "$(own_name) does not resolve; the headless Service must publish not-ready addresses"
-[ -n "${CONTROLLER_PORT:-}" ] || has_run "$DATA_DIR" || wait_for_broker "$HEADLESS:$BROKER_PORT"
+if [ -n "${BROKER_PORT:-}" ] && ! has_run "$DATA_DIR"; then
+  wait_for_broker "$HEADLESS:$BROKER_PORT"
+  wait_until_replaced "$HEADLESS:$BROKER_PORT" "$(node_id)"
+fi
 [ "${TLS:-false}" != true ] || pem_store "$TLS_DIR/member" "$MEMBER_DIR/keystore.pem"
 write_properties
 format_disk

@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2034 # the variables are read by kafka-member.sh and by the scripts that source this
-# The functions of kafka-member.sh in a member of Strimzi, for `cdk8s-data status` and the runbooks. The server does not read this file.
+# The functions of kafka-member.sh in a member of Strimzi, for operator-hook.sh, `cdk8s-data status` and the runbooks.
 #
 # A tool logs in on an internal listener with the member's own certificate, which is that of a super user. The configuration only names
 # the Secrets, and the tool reads them as the server does: KafkaBrokerConfigurationBuilder.configureListener.

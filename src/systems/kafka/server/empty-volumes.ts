@@ -7,13 +7,13 @@ const RECORD_PATH = '/mnt/cdk8s-data/initialized';
 
 /**
  * Returns the mount of the record that the cluster had data, if these members must not start empty on their own.
- * Controllers on built-in objects need none, because an empty one is no voter until a leader has added it.
+ * Separate controllers on built-in objects need none, because an empty one is no voter until a leader has added it.
  */
 export function recordMounts(
   { name, operatorName }: PlanRequest,
   { roles, storage }: { readonly roles: string[]; readonly storage: StorageRequest },
 ): ConfigMapMountPlan[] {
-  const joinsQuorum = operatorName === undefined && roles.includes('controller');
+  const joinsQuorum = operatorName === undefined && !roles.includes('broker');
   if (joinsQuorum || !storage.persistent || !storage.retain) return [];
   return [
     { name: 'cdk8s-data-initialized', configMapName: initializedConfigMap(name), path: RECORD_PATH, optional: true },

@@ -13,7 +13,7 @@ const HOOK_SCRIPT = 'operator-hook.sh';
 
 const configMapName = ({ name }: WorkloadPlan) => `${name}-start-checks`;
 
-/** Renders the ConfigMap with the scripts. No member starts without it. `tools`: further scripts, for people. */
+/** Renders the ConfigMap with the scripts. No member starts without it. `tools`: those that run Kafka's tools. */
 export function startChecks(plan: WorkloadPlan, tools: readonly FilePlan[] = []): k8s.ConfigMap {
   const scripts = [...['empty-volume.sh', 'free-space.sh', HOOK_SCRIPT].map(script), ...tools];
   return {
@@ -27,6 +27,7 @@ export function startChecks(plan: WorkloadPlan, tools: readonly FilePlan[] = [])
 /**
  * Returns the options of a member's pod with the scripts, and with the ConfigMaps that they read.
  * @param brokers a host and a port at which members reach all brokers, Ready or not
+ * @param functions the script that runs Kafka's tools in a member of this operator
  * @throws if the user's variables would turn the scripts off
  */
 export function withStartChecks(
@@ -34,6 +35,7 @@ export function withStartChecks(
   plan: WorkloadPlan,
   { pod, configMaps = [] }: ComponentPlan,
   brokers: string,
+  functions?: string,
 ): PodOptions {
   if (variableNames(pod).includes('BASH_ENV')) {
     refuse({
@@ -45,7 +47,12 @@ export function withStartChecks(
   }
   return {
     ...pod,
-    environment: { ...pod?.environment, BASH_ENV: `${FOLDER}/${HOOK_SCRIPT}`, CDK8S_DATA_BROKERS: brokers },
+    environment: {
+      ...pod?.environment,
+      BASH_ENV: `${FOLDER}/${HOOK_SCRIPT}`,
+      CDK8S_DATA_BROKERS: brokers,
+      ...(functions && { CDK8S_DATA_FUNCTIONS: functions }),
+    },
     mounts: [...(pod?.mounts ?? []), { path: FOLDER, configMapName: configMapName(plan) }],
     addedVolumes: [
       ...(pod?.addedVolumes ?? []),

@@ -1,9 +1,16 @@
 import { spawnSync } from 'node:child_process';
-import { join } from 'node:path';
+import { cpSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { Member } from './member';
 import { KAFKA_SUPPORT } from '../../../../src/systems/kafka/commands';
 
-const HOOK = join(__dirname, '../../../../src/systems/kafka/scripts/operator-hook.sh');
+const SOURCES = join(__dirname, '../../../../src');
+const SCRIPTS = [
+  'workloads/cluster/scripts/member.sh',
+  ...['operator-hook', 'empty-volume', 'free-space', 'kafka-member', 'strimzi-member'].map(
+    (name) => `systems/kafka/scripts/${name}.sh`,
+  ),
+];
 const BROKERS = 'events-broker.orders.svc:9091';
 const SEGMENT = 'data/log/__cluster_metadata-0/00000000000000000000.log';
 
@@ -16,7 +23,11 @@ function prepare(role: 'broker' | 'controller', listening: string[]): void {
   member.environment.RECORD_DIR = member.path('record');
   member.write('record/initialized', 'true');
   member.write('listening', listening.join('\n'));
-  member.unrecorded('timeout', `grep -qxF -e "\${*: -1}" '${member.path('listening')}'`);
+  member.unrecorded(
+    'timeout',
+    `[ "$1" != -k ] || exec "\${@:4}"; grep -qxF -e "\${*: -1}" '${member.path('listening')}'`,
+  );
+  member.command('kafka/bin/kafka-topics.sh', { out: '' });
   const pauses = member.path('pauses');
   member.unrecorded('sleep', `[ ! -e '${pauses}' ] || rm "$RECORD_DIR/initialized"; echo >>'${pauses}'`);
   // The formatter of Kafka 4.3 writes these files, and an operator runs it first.
@@ -27,22 +38,24 @@ function prepare(role: 'broker' | 'controller', listening: string[]): void {
 function startOnBuiltInObjects(): string {
   member.write('member/files/server.properties', '');
   member.write('member/files/controller.properties', '');
-  member.unrecorded('kafka-server-start.sh', 'echo started');
-  member.environment.KAFKA_HOME = member.root;
+  member.command('kafka/bin/kafka-server-start.sh', { out: 'started\n' });
   return member.script('start').out;
 }
 
-function startOnOperator(roles = 'broker', voterCount = 3): string {
+function startOnOperator(roles = 'broker', voterCount = 3, functions = ''): string {
   const voters = Array.from({ length: voterCount }, (_, index) => `${900 + index}@c${index}:9090`);
   const settings = [
+    'node.id=0',
     `process.roles=${roles}`,
     `log.dirs=${member.path('data/log')}`,
     `controller.quorum.voters=${voters}`,
   ];
   member.write('server.properties', settings.join('\n'));
   member.unrecorded('kafka-run-class.sh', 'echo started');
-  const { PATH, RECORD_DIR } = member.environment;
-  const env = { PATH, RECORD_DIR, BASH_ENV: HOOK, CDK8S_DATA_BROKERS: BROKERS };
+  for (const file of SCRIPTS) cpSync(join(SOURCES, file), member.path(`checks/${basename(file)}`));
+  const { PATH, RECORD_DIR, KAFKA_HOME } = member.environment;
+  const hook = { BASH_ENV: member.path('checks/operator-hook.sh'), CDK8S_DATA_FUNCTIONS: functions };
+  const env = { PATH, RECORD_DIR, KAFKA_HOME, ...hook, CDK8S_DATA_BROKERS: BROKERS };
   const args = ['kafka.Kafka', member.path('server.properties')];
   return spawnSync(member.path('bin/kafka-run-class.sh'), args, { env, encoding: 'utf8' }).stdout;
 }
@@ -84,6 +97,57 @@ describe.each([
   test('of a new cluster starts alone', () => {
     prepare('broker', []);
     member.environment.RECORD_DIR = member.path('no-record');
+    expect(start()).toBe('started\n');
+  });
+});
+
+function startCombinedOnBuiltInObjects(): string {
+  Object.assign(member.environment, { CONTROLLER_PORT: '9093' });
+  return startOnBuiltInObjects();
+}
+
+describe.each([
+  ['built-in objects', startOnBuiltInObjects],
+  ['built-in objects, with both roles', startCombinedOnBuiltInObjects],
+  ['Strimzi', () => startOnOperator('broker', 3, 'strimzi-member.sh')],
+  ['Strimzi, with both roles', () => startOnOperator('broker,controller', 3, 'strimzi-member.sh')],
+])('on %s, the empty broker 0 beside others', (_, start) => {
+  const partition = (leader: string, isr: string, elr = '', lastKnown = '', replicas = '1,2,0') => ({
+    out: `\tTopic: facts\tPartition: 3\tLeader: ${leader}\tReplicas: ${replicas}\tIsr: ${isr}\tElr: ${elr}\tLastKnownElr: ${lastKnown}\n`,
+  });
+  const REPLACED = partition('1', '1,2');
+  beforeEach(() => prepare('broker', [BROKERS, 'c1:9090', 'c2:9090']));
+
+  test.each([
+    ['that Kafka has fenced last', partition('none', '', '0', '0')],
+    ['that stays in the ISR, because there are no eligible replicas', partition('none', '0', 'N/A', 'N/A')],
+  ])('%s waits until another replica is elected', (__, offline) => {
+    member.write('topics', offline.out);
+    member.write('elected', REPLACED.out);
+    member.command('kafka/bin/kafka-topics.sh', { run: `cat '${member.path('topics')}'` });
+    member.unrecorded('sleep', `mv '${member.path('elected')}' '${member.path('topics')}'`);
+    const [line, ...rest] = start().split('\n');
+    expect(line).toMatch(KAFKA_SUPPORT.logErrors![1].pattern);
+    expect(rest).toEqual(['started', '']);
+    expect(member.has('record/initialized')).toBe(true);
+    expect(member.calls()[0]).toContain(`--bootstrap-server ${BROKERS} `);
+  });
+
+  test.each([
+    ['it is not fenced yet', partition('1', '1,0'), 'Kafka still counts this broker as in sync'],
+    ['they give no answer', { code: 1 }, "the other brokers can't be asked"],
+  ])('waits while %s, at most until the record is deleted', (__, answer, reason) => {
+    member.command('kafka/bin/kafka-topics.sh', answer);
+    expect(start()).toMatch(new RegExp(`^waiting: this volume is empty, but ${reason}.*\nstarted\n$`));
+    expect(member.has('record/initialized')).toBe(false);
+  });
+
+  test.each([
+    ['another one leads', REPLACED],
+    ['another one was the last leader', partition('none', '', '0,10', '10', '10,2,0')],
+    ['it has the only replica', partition('none', '', '0', '0', '0')],
+  ])('starts at once if %s', (__, answer) => {
+    member.command('kafka/bin/kafka-topics.sh', answer);
     expect(start()).toBe('started\n');
   });
 });

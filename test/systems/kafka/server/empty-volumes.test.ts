@@ -1,5 +1,5 @@
 import { Size } from 'cdk8s';
-import { DataStorage, Failure, KafkaClusterProps } from '../../../../src';
+import { DataStorage, Failure, KafkaClusterProps, Risk, Rule } from '../../../../src';
 import { CONFLUENT } from '../confluent/declare';
 import { declare, STRIMZI } from '../strimzi/declare';
 
@@ -23,6 +23,12 @@ test.each([
   ['Confluent', CONFLUENT, ['events-controller', 'events-broker']],
 ])('on %s, a Job records a cluster with retained volumes for its members', (_, operator, readers) => {
   expect(recordOf({ operator })).toEqual({ readers, isWritten: true });
+});
+
+test('members with both roles read the record too', () => {
+  const acceptedRisks = [Risk.accept(Rule.QUORUM_DEDICATED, 'three machines are all there is')];
+  const props = { operator: undefined, combined: true, acceptedRisks };
+  expect(recordOf(props)).toEqual({ readers: ['events-broker'], isWritten: true });
 });
 
 test.each([undefined, STRIMZI, CONFLUENT])('a cluster that deletes its volumes can be installed again', (operator) => {

@@ -2,7 +2,7 @@
 # Asks Kafka with the functions of kafka-member.sh, from the file $FUNCTIONS. Fails with the reason if a tool does.
 #   health.sh volume      prints the facts of report_volume
 #   health.sh quorum      prints `node ID DIRECTORY STATUS MILLISECONDS-BEHIND` for each controller and broker
-#   health.sh partitions  prints `under-replicated` and `under-min-isr`, each with `PARTITION REPLICAS ISR ADDING ELR LEADER`
+#   health.sh partitions  prints `under-replicated` and `under-min-isr`, each with `PARTITION REPLICAS ISR ADDING ELR LEADER LAST-KNOWN-ELR`
 
 TOOL_SECONDS=45
 

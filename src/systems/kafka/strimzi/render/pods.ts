@@ -110,7 +110,7 @@ export function nodePoolTemplate(
   scales: boolean,
 ): { pod: PodTemplate; kafkaContainer: ContainerTemplate; initContainer: ContainerTemplate } {
   const { termination } = component;
-  const pod = withStartChecks(path, plan, component, replicationAddress(plan));
+  const pod = withStartChecks(path, plan, component, replicationAddress(plan), 'strimzi-member.sh');
   checkPodAdditions(path, component);
   const labels = poolSelector(plan, component.name);
   return {
