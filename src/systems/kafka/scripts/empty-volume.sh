@@ -62,6 +62,7 @@ wait_for_broker() {
 # effect. Only a person can choose another replica, because it may have been out of sync. A broker that has left both lists can't return to
 # them before it starts, so an outdated answer is safe.
 wait_until_replaced() {
+  # shellcheck disable=SC2034 # kafka_tool reads it; no server runs yet
   local state logged='' TOOL_MEMORY_PERCENT=60
   # shellcheck disable=SC2154 # describe_partitions sets reason and partitions
   while [ -e "$RECORD_DIR/initialized" ]; do
