@@ -34,6 +34,7 @@ export const KAFKA_SUITES: readonly Suite[] = [
     about: 'Kafka keeps its guarantees during maintenance and failures',
     worlds: [THREE, SIX, GUARDED],
     commands: ['status'],
+    absentSystems: ['cassandra', 'postgres', 'valkey'],
     powerOverNodes: true,
     nodes: true,
     long: true,

@@ -143,7 +143,7 @@ describe('the resources of operators', () => {
     expect(find(manifests, 'KafkaNodePool').spec.template).toMatchObject({
       pod: { volumes: ofKafka.volumes },
       kafkaContainer: {
-        env: [...ofKafka.env, { name: 'KAFKA_OPTS' }, TOKEN_RENDERED],
+        env: [...ofKafka.env, { name: 'CDK8S_DATA_FUNCTIONS' }, { name: 'KAFKA_OPTS' }, TOKEN_RENDERED],
         volumeMounts: ofKafka.volumeMounts,
       },
     });

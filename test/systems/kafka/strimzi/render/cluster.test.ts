@@ -165,6 +165,7 @@ describe('a Kafka cluster on Strimzi', () => {
     expect(kafkaContainer.env).toEqual([
       expect.objectContaining({ name: 'BASH_ENV' }),
       { name: 'CDK8S_DATA_BROKERS', value: 'events-kafka-brokers.orders.svc:9091' },
+      { name: 'CDK8S_DATA_FUNCTIONS', value: 'strimzi-member.sh' },
       { name: 'TZ', value: 'UTC' },
     ]);
     const { entityOperator, cruiseControl } = object('Kafka', 'events').spec;
