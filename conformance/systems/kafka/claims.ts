@@ -144,6 +144,12 @@ export const KAFKA_CLAIMS: readonly Claim[] = [
       `all members restart, broker ${ordinal} and controller ${ordinal} with empty disks; if that broker waits, the manual's election follows`,
     ),
   ),
+  kafka(
+    'lose-last-leader',
+    KEEPS,
+    [Rule.ELECTION_CLEAN],
+    'the last leader returns with an empty disk after a crash of all members, and waits for the election of the manual',
+  ),
   kafka('laggard-first', KEEPS, [Rule.ELECTION_CLEAN], 'all brokers stop, and one that missed messages returns first'),
   kafka(
     'install-founder-late',

@@ -1,11 +1,12 @@
 // Simulates failures of processes, zones and disks.
+import { setTimeout as sleep } from 'timers/promises';
 import { replaceLastLeader } from './empty-volumes';
 import { Figures, underLoad } from './experiment';
 import { REQUEST_TIMEOUT_SECONDS } from './maintenance';
 import { LocalCluster } from '../../../harness/cluster/cluster';
 import { NODE_GRACE_SECONDS } from '../../../harness/cluster/control-plane';
 import { zonesOfNodes } from '../../../harness/cluster/zones';
-import { Broken } from '../../../harness/guarantees/broken';
+import { Broken, expected } from '../../../harness/guarantees/broken';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { isReady } from '../../../harness/kubernetes/status';
 import { Component, CONNECTED, KafkaWorld, PATIENCE_SECONDS } from '../world';
@@ -68,8 +69,22 @@ export async function loseDisks(cluster: LocalCluster, world: KafkaWorld, ordina
   return { ...(await restartAll(cluster, world, back, ordinal)), elections };
 }
 
+/** The same after the other brokers have stopped first, so that the empty one is the last leader of all partitions. */
+export function loseLastLeader(cluster: LocalCluster, world: KafkaWorld, ordinal: number): Promise<Figures> {
+  const freezeOthers = async () => {
+    const others = (await world.members('broker')).filter((_, i) => i !== ordinal);
+    for (const pod of others) cluster.signalContainer(pod, world.containerOf(pod), 'SIGSTOP');
+    await sleep(2 * SESSION_TIMEOUT_SECONDS * 1000);
+  };
+  const back = async (before: KubeObject[]) => {
+    expected(await replaceLastLeader(cluster, world, ordinal), 'the empty broker has started as the last leader');
+    await world.allReady(PATIENCE_SECONDS, before);
+  };
+  return restartAll(cluster, world, back, ordinal, freezeOthers);
+}
+
 /**
- * The same without waiting for that broker, which may never become ready: data without other copies is lost, and its
+ * Like `loseDisks`, without waiting for that broker, which may never become ready: data without other copies is lost, and its
  * partitions may have no leader.
  */
 export function loseOnlyDisks(cluster: LocalCluster, world: KafkaWorld, ordinal: number): Promise<Figures> {
@@ -85,8 +100,10 @@ async function restartAll(
   world: KafkaWorld,
   back: (before: KubeObject[]) => Promise<unknown>,
   emptied: number,
+  prepare?: () => Promise<void>,
 ): Promise<Figures> {
   return underLoad(world, { copiesSuffice: false }, async () => {
+    await prepare?.();
     const pods = await world.members();
     for (const pod of pods) {
       cluster.killContainer(pod, world.containerOf(pod));

@@ -41,6 +41,12 @@ export const STRIMZI_CLAIMS: readonly Claim[] = [
     'all members are killed, and a broker and a controller return with empty volumes; if that broker waits, the election of the manual follows',
     'all members crash, and two lose their volumes',
   ),
+  main(
+    'lose-last-leader',
+    KEEPS,
+    [Rule.ELECTION_CLEAN],
+    'the last leader returns with an empty disk after a crash of all members, and waits for the election of the manual',
+  ),
   main('scale-out', SERVES, [Rule.REPLICATION_COPIES], 'Cruise Control fills a fourth broker, and no other restarts'),
   main('scale-in', SERVES, [Rule.REPLICATION_COPIES], 'it is emptied and removed, and no other restarts'),
   main(

@@ -9,6 +9,7 @@ import {
   killOne,
   laggardComesBackFirst,
   loseDisks,
+  loseLastLeader,
   loseZone,
   rollWithoutZone,
 } from '../experiments/crashes';
@@ -98,6 +99,9 @@ describe('the three brokers', () => {
   });
   test.each([0, 1, 2])('keep all messages after a restart with empty disks for ordinal %i', async (ordinal) => {
     await record(`lose-disks-${ordinal}`, () => loseDisks(cluster, three, ordinal));
+  });
+  test('keep all messages if the last leader returns with an empty disk', async () => {
+    await record('lose-last-leader', () => loseLastLeader(cluster, three, 0));
   });
   test('do not elect a broker as leader that missed messages, even if it returns first', async () => {
     await record('laggard-first', () => laggardComesBackFirst(three));

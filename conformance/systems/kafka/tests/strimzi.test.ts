@@ -2,7 +2,7 @@
 import { LocalCluster } from '../../../harness/cluster/cluster';
 import { GATES } from '../../../harness/cluster/control-plane';
 import { recorder } from '../../../harness/record';
-import { killOne, loseDisks, loseZone } from '../experiments/crashes';
+import { killOne, loseDisks, loseLastLeader, loseZone } from '../experiments/crashes';
 import { install, spread } from '../experiments/installation';
 import { drain, roll } from '../experiments/maintenance';
 import { pruneTopic, reportMissingBroker, revokeGrant, scale } from '../strimzi/replicated';
@@ -69,6 +69,12 @@ test('a broker and a controller lose their volumes', () =>
   record(
     'lose-disks',
     whenInSync(() => loseDisks(cluster, world, 1)),
+  ));
+
+test('the last leader and a controller lose their volumes', () =>
+  record(
+    'lose-last-leader',
+    whenInSync(() => loseLastLeader(cluster, world, 0)),
   ));
 
 test('a broker is added', () =>
