@@ -57,7 +57,10 @@ export async function assessStatus(
     .flat()
     .sort(compareEntries)
     .map(withoutRepeatedSecrets)
-    .map((entry) => withMergedProblems(entry, ({ log }) => log?.isSafeToPrint && log.pod));
+    // the pods of a system may have different causes, which only their logs show
+    .map((entry) =>
+      withMergedProblems(entry, ({ log }) => (entry.type === 'system' || log?.isSafeToPrint) && log?.pod),
+    );
   return {
     context: kubectl.context,
     namespace: request.namespace,

@@ -1,5 +1,5 @@
 import { Size } from 'cdk8s';
-import { clusterWith, entryOf, statusOf } from './programs';
+import { clusterWith, entryOf, setContainer, statusOf } from './programs';
 import {
   DataStorage,
   Failure,
@@ -78,6 +78,13 @@ describe('on Strimzi', () => {
     ['volume', 'free-kib 0', /full volume\n.*#kafkavolumefull/],
   ])('the check of the %s finds %s', async (subject, answer, expected) => {
     expect(await statusOf(onStrimzi({ [subject]: answer }))).toMatch(expected);
+  });
+
+  test('the cause in the log of one broker is found, although another one is not Ready either', async () => {
+    const cluster = onStrimzi();
+    for (const id of [4, 7]) setContainer(cluster.find('Pod', `events-events-broker-${id}`), { running: {} });
+    cluster.logs['events-events-broker-7'] = 'waiting: this volume is empty, but this broker was the last leader\n';
+    expect(await statusOf(cluster)).toMatch(/Ready[^\n]*\n.*broker-7 .*was the last leader[^]*#restore-a-lost-disk/);
   });
 
   test('members without memory for a tool are listed as not asked, which fails --deep', async () => {
