@@ -105,7 +105,9 @@ export async function deleteClaimsAndApply(world: StrimziWorld): Promise<Figures
     const [from, to] = [volume, claim].map((one) => volumeFolder(cluster.parts.folder, one));
     await command('cp', ['--archive', `${from}/.`, to], { seconds: 60 });
   }
-  await runCommands(cluster, `kubectl delete pods -n ${NAMESPACE} -l ${PODS.labels}`);
+  // kubectl can miss the end of a pod that is created again at once.
+  await runCommands(cluster, `kubectl delete pods --wait=false -n ${NAMESPACE} -l ${PODS.labels}`);
+  await allReady(world);
   await world.sync(OBJECTS);
   await expectHealthy(world);
   return { ...figures, ...(await readAll(world, 'team-facts')) };
