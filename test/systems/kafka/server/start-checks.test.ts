@@ -13,9 +13,9 @@ const membersOnConfluent = (objects: any[]) =>
     .map(({ spec }) => ({ ...spec.mountedVolumes, env: spec.podTemplate.envVars }));
 
 describe.each([
-  ['Strimzi', STRIMZI, membersOnStrimzi],
-  ['Confluent', CONFLUENT, membersOnConfluent],
-])('on %s', (_, operator, membersOf) => {
+  ['Strimzi', STRIMZI, membersOnStrimzi, ['kafka-member.sh', 'member.sh', 'strimzi-member.sh']],
+  ['Confluent', CONFLUENT, membersOnConfluent, []],
+])('on %s', (_, operator, membersOf, tools) => {
   test('BASH_ENV of brokers and controllers names the script that waits for space, beside the mounts of the user', () => {
     const pods = { mounts: [{ secretName: 'plugin', path: '/mnt/plugin' }] };
     let objects: any[] = [];
@@ -28,7 +28,7 @@ describe.each([
       const mount = volumeMounts.find(({ mountPath }: any) => mountPath === folder);
       const { configMap } = volumes.find(({ name }: any) => name === mount.name);
       const { data, metadata } = objects.find((object) => object.metadata.name === configMap.name);
-      expect(Object.keys(data)).toEqual(['empty-volume.sh', 'free-space.sh', file]);
+      expect(Object.keys(data)).toEqual(['empty-volume.sh', 'free-space.sh', file, ...tools].sort());
       expect(volumeMounts).toHaveLength(3);
       // A removed cluster keeps running, and its pods need the ConfigMap.
       expect(JSON.stringify(metadata)).toContain('Prune=false');
