@@ -4,7 +4,6 @@ import { expectHealthy, readAll, uninstall, writeRecords } from './options';
 import { API_VERSION, PATIENCE_SECONDS, StrimziWorld } from './world';
 import { command } from '../../../harness/artifacts/command';
 import { volumeFolder } from '../../../harness/cluster/volumes';
-import { status } from '../../../harness/commands';
 import { runCommands } from '../../../harness/documented';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { isReady } from '../../../harness/kubernetes/status';
@@ -121,7 +120,6 @@ export async function loseBrokerDisk(world: StrimziWorld): Promise<Figures> {
   await permitEmptyStart(world.cluster, NAMESPACE);
   const back = await seconds(() => world.api.applyAll(OBJECTS).then(() => allReady(world)));
   await expectRecord(world.cluster, NAMESPACE);
-  process.stdout.write((await status(world.cluster, '-n', NAMESPACE)).out);
   await electUncleanly(world.cluster, await world.broker());
   await writeRecords(world);
   await expectHealthy(world);
