@@ -60,27 +60,29 @@ export async function killAll(cluster: LocalCluster, world: KafkaWorld): Promise
 }
 
 /** Restarts all members, with empty disks for the broker and the controller of one ordinal. */
-export async function loseDisks(cluster: LocalCluster, world: KafkaWorld, ordinal: number): Promise<Figures> {
+export async function loseDisks(
+  cluster: LocalCluster,
+  world: KafkaWorld,
+  ordinal: number,
+  prepare?: () => Promise<void>,
+): Promise<Figures> {
   let elections = 0;
   const back = async (before: KubeObject[]) => {
     elections = Number(await replaceLastLeader(cluster, world, ordinal));
     await world.allReady(PATIENCE_SECONDS, before);
   };
-  return { ...(await restartAll(cluster, world, back, ordinal)), elections };
+  return { ...(await restartAll(cluster, world, back, ordinal, prepare)), elections };
 }
 
 /** The same after the other brokers have stopped first, so that the empty one is the last leader of all partitions. */
-export function loseLastLeader(cluster: LocalCluster, world: KafkaWorld, ordinal: number): Promise<Figures> {
-  const freezeOthers = async () => {
+export async function loseLastLeader(cluster: LocalCluster, world: KafkaWorld, ordinal: number): Promise<Figures> {
+  const figures = await loseDisks(cluster, world, ordinal, async () => {
     const others = (await world.members('broker')).filter((_, i) => i !== ordinal);
     for (const pod of others) cluster.signalContainer(pod, world.containerOf(pod), 'SIGSTOP');
     await sleep(2 * SESSION_TIMEOUT_SECONDS * 1000);
-  };
-  const back = async (before: KubeObject[]) => {
-    expected(await replaceLastLeader(cluster, world, ordinal), 'the empty broker has started as the last leader');
-    await world.allReady(PATIENCE_SECONDS, before);
-  };
-  return restartAll(cluster, world, back, ordinal, freezeOthers);
+  });
+  expected(figures.elections === 1, 'the empty broker has started as the last leader');
+  return figures;
 }
 
 /**
