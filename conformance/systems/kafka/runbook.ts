@@ -9,9 +9,9 @@ const TOOLS = "Run kafka-topics.sh and Kafka's other tools";
 export function runRunbookCommand(cluster: LocalCluster, broker: KubeObject, line: string): Promise<void> {
   const { metadata, spec } = broker;
   let definition = documentedCommands(PAGE, TOOLS).replace(/-n \S+ \S+/, `-n ${metadata.namespace} ${metadata.name}`);
-  const [, container, file] = /On Strimzi, write `-c (.*?)` and `(.*?)`/.exec(sectionOf(PAGE, TOOLS))!;
-  if (spec.containers[0].name === container) {
-    definition = definition.replace('-c broker', `-c ${container}`).replace(/\/run\/\S+/, file);
+  const [, option, file] = /With an operator, omit `(.*?)`, and source `(.*?)`/.exec(sectionOf(PAGE, TOOLS))!;
+  if (spec.containers[0].name === 'kafka') {
+    definition = definition.replace(option, '').replace(/\/run\/\S+/, () => file);
   }
   return runCommands(cluster, definition + line);
 }

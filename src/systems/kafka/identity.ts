@@ -77,3 +77,6 @@ export function checkClusterId(path: string, id: string): string {
 
 /** The setting without which Kafka deletes no topic. */
 export const TOPIC_DELETION = 'delete.topic.enable';
+
+/** The scripts in a member of an operator. Strimzi mounts files only below /mnt. */
+export const START_CHECKS_FOLDER = '/mnt/cdk8s-data/start-checks';

@@ -133,7 +133,7 @@ describe('the resources of operators', () => {
   const container = { env: [TOKEN_RENDERED], volumeMounts: [mount] };
   /** Kafka's members also have the checks for full and empty volumes. */
   const ofKafka = {
-    env: [{ name: 'BASH_ENV' }, { name: 'CDK8S_DATA_BROKERS' }],
+    env: [{ name: 'BASH_ENV' }, { name: 'CDK8S_DATA_BROKERS' }, { name: 'CDK8S_DATA_FUNCTIONS' }],
     volumes: [volume, { configMap: { name: 'events-start-checks' } }, { configMap: { name: 'events-initialized' } }],
     volumeMounts: [mount, { mountPath: '/mnt/cdk8s-data/start-checks' }, { mountPath: '/mnt/cdk8s-data/initialized' }],
   };
@@ -143,7 +143,7 @@ describe('the resources of operators', () => {
     expect(find(manifests, 'KafkaNodePool').spec.template).toMatchObject({
       pod: { volumes: ofKafka.volumes },
       kafkaContainer: {
-        env: [...ofKafka.env, { name: 'CDK8S_DATA_FUNCTIONS' }, { name: 'KAFKA_OPTS' }, TOKEN_RENDERED],
+        env: [...ofKafka.env, { name: 'KAFKA_OPTS' }, TOKEN_RENDERED],
         volumeMounts: ofKafka.volumeMounts,
       },
     });
@@ -156,10 +156,16 @@ describe('the resources of operators', () => {
     expect(cruiseControl.template).toMatchObject({ pod: { volumes: [volume] }, cruiseControlContainer: container });
   });
 
-  test.each(['Kafka', 'KRaftController'])("Confluent's %s gets them", (kind) => {
+  test.each([
+    ['Kafka', [{ secret: { secretName: 'events-broker-tls' } }], [{ mountPath: '/mnt/cdk8s-data/tls/admin' }]],
+    ['KRaftController', [], []],
+  ])("Confluent's %s gets them", (kind, loginVolumes, loginMounts) => {
     expect(find(manifestsOf('confluent', { pods }), kind).spec).toMatchObject({
       podTemplate: { envVars: [...ofKafka.env, TOKEN_RENDERED] },
-      mountedVolumes: { volumes: ofKafka.volumes, volumeMounts: ofKafka.volumeMounts },
+      mountedVolumes: {
+        volumes: [volume, ...loginVolumes, ...ofKafka.volumes.slice(1)],
+        volumeMounts: [mount, ...loginMounts, ...ofKafka.volumeMounts.slice(1)],
+      },
     });
   });
 

@@ -75,7 +75,7 @@ kafka_tool() {
     -u CLASSPATH -u JAVA_TOOL_OPTIONS -u JDK_JAVA_OPTIONS \
     LOG_DIR=/tmp KAFKA_JMX_OPTS=' ' KAFKA_HEAP_OPTS="-Xms32m -Xmn16m -XX:MaxRAMPercentage=$TOOL_MEMORY_PERCENT" \
     KAFKA_JVM_PERFORMANCE_OPTS="-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -XX:+ExitOnOutOfMemoryError -Xlog:disable $(class_archive)" \
-    "$KAFKA_HOME/bin/$1" "${@:2}" </dev/null
+    "$KAFKA_HOME/bin/${1%.sh}${TOOL_SUFFIX-.sh}" "${@:2}" </dev/null
 }
 
 # ask SECONDS COMMAND...: runs a tool for a check, and stores its output in $answer. If the tool fails or takes too long, $reason contains the

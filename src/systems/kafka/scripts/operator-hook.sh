@@ -5,7 +5,7 @@
 # Guarantees:
 # - The server waits for space in each log directory of its configuration file.
 # - If these are all empty, a controller waits for the other voters of that file, and any other member for a broker at $CDK8S_DATA_BROKERS.
-#   If $CDK8S_DATA_FUNCTIONS names a file with the functions of kafka-member.sh, a broker also waits until it can't become a leader.
+#   A broker also waits until it can't become a leader. $CDK8S_DATA_FUNCTIONS names its file with the functions of kafka-member.sh.
 # - A pod that is deleted meanwhile ends.
 # - A volume with data keeps its cluster ID. Strimzi chooses a new ID for a Kafka resource that is created again, and the formatter would refuse the
 #   volume. It records the servers' ID when they are Ready: KafkaReconciler.clusterId.
@@ -37,7 +37,7 @@ if [[ $0 == *kafka-run-class* && " $* " == *' kafka.Kafka '* ]]; then
     read -r -d '' -a folders < <(log_folders "$2")
     read -r -d '' -a voters < <(setting_values 'controller\.quorum\.voters' "$2")
     # free-space.sh only tests whether BROKER_PORT is empty.
-    BROKER_PORT=$(grep broker <<< "$roles") MEMBER_DIR=/tmp
+    BROKER_PORT=$(grep broker <<< "$roles") MEMBER_DIR=${MEMBER_DIR:-/tmp}
     # shellcheck source=free-space.sh
     . "${BASH_SOURCE[0]%/*}/free-space.sh"
     # shellcheck source=empty-volume.sh
@@ -47,10 +47,10 @@ if [[ $0 == *kafka-run-class* && " $* " == *' kafka.Kafka '* ]]; then
         *controller*) wait_for_quorum "${voters[@]#*@}" ;;
         *) wait_for_broker "${CDK8S_DATA_BROKERS:-}" ;;
       esac
-      if [ -n "$BROKER_PORT" ] && [ -n "${CDK8S_DATA_FUNCTIONS:-}" ]; then
+      if [ -n "$BROKER_PORT" ]; then
         # shellcheck source=strimzi-member.sh
         SERVER_PROPERTIES=$2 && . "${BASH_SOURCE[0]%/*}/$CDK8S_DATA_FUNCTIONS"
-        wait_until_replaced "$CDK8S_DATA_BROKERS" "$(setting_values 'node\.id' "$2")"
+        wait_until_replaced "$CDK8S_DATA_BROKERS" "$(setting_values 'node\.id|broker\.id' "$2" | awk 'END { print $1 }')"
       fi
     fi
     for DATA_DIR in "${folders[@]}"; do

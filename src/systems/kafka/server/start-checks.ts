@@ -2,20 +2,25 @@
 // deletes log segments, and on an empty one while no other member has the data.
 import { refuse } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
-import { ComponentPlan, FilePlan, PodOptions, WorkloadPlan } from '../../../core/plan';
+import { ComponentPlan, PodOptions, WorkloadPlan } from '../../../core/plan';
 import { variableNames } from '../../../core/props/pod';
 import { objectMetadata } from '../../../render/builtin/manifest';
-import { script } from '../scripts';
+import { START_CHECKS_FOLDER } from '../identity';
+import { commonScript, script } from '../scripts';
 
-/** Strimzi mounts files only below /mnt. */
-const FOLDER = '/mnt/cdk8s-data/start-checks';
 const HOOK_SCRIPT = 'operator-hook.sh';
 
 const configMapName = ({ name }: WorkloadPlan) => `${name}-start-checks`;
 
-/** Renders the ConfigMap with the scripts. No member starts without it. `tools`: those that run Kafka's tools. */
-export function startChecks(plan: WorkloadPlan, tools: readonly FilePlan[] = []): k8s.ConfigMap {
-  const scripts = [...['empty-volume.sh', 'free-space.sh', HOOK_SCRIPT].map(script), ...tools];
+/**
+ * Renders the ConfigMap with the scripts. No member starts without it.
+ * @param functions the script that runs Kafka's tools in a member of this operator
+ */
+export function startChecks(plan: WorkloadPlan, functions: string): k8s.ConfigMap {
+  const scripts = [
+    ...['empty-volume.sh', 'free-space.sh', HOOK_SCRIPT, 'kafka-member.sh', functions].map(script),
+    commonScript('member.sh'),
+  ];
   return {
     apiVersion: 'v1',
     kind: 'ConfigMap',
@@ -35,7 +40,7 @@ export function withStartChecks(
   plan: WorkloadPlan,
   { pod, configMaps = [] }: ComponentPlan,
   brokers: string,
-  functions?: string,
+  functions: string,
 ): PodOptions {
   if (variableNames(pod).includes('BASH_ENV')) {
     refuse({
@@ -49,11 +54,11 @@ export function withStartChecks(
     ...pod,
     environment: {
       ...pod?.environment,
-      BASH_ENV: `${FOLDER}/${HOOK_SCRIPT}`,
+      BASH_ENV: `${START_CHECKS_FOLDER}/${HOOK_SCRIPT}`,
       CDK8S_DATA_BROKERS: brokers,
-      ...(functions && { CDK8S_DATA_FUNCTIONS: functions }),
+      CDK8S_DATA_FUNCTIONS: functions,
     },
-    mounts: [...(pod?.mounts ?? []), { path: FOLDER, configMapName: configMapName(plan) }],
+    mounts: [...(pod?.mounts ?? []), { path: START_CHECKS_FOLDER, configMapName: configMapName(plan) }],
     addedVolumes: [
       ...(pod?.addedVolumes ?? []),
       ...configMaps.map((map) => ({ name: map.name, configMap: { name: map.configMapName, optional: map.optional } })),

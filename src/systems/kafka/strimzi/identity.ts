@@ -3,3 +3,6 @@ export const STRIMZI_CLUSTER_LABEL = 'strimzi.io/cluster';
 
 /** The annotation of the StrimziPodSets with a hash of the node pools. */
 export const POOLS_ANNOTATION = 'cdk8s-data/pools';
+
+/** The script that runs Kafka's tools in a member. */
+export const MEMBER_FUNCTIONS = 'strimzi-member.sh';

@@ -145,6 +145,7 @@ test('additions to pods become fields of the CRD', () => {
     envVars: [
       { name: 'BASH_ENV' },
       { name: 'CDK8S_DATA_BROKERS', value: 'events-broker.orders.svc:9071' },
+      { name: 'CDK8S_DATA_FUNCTIONS' },
       { name: 'TZ', value: 'UTC' },
     ],
     labels: { team: 'shop' },

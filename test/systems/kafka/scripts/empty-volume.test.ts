@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync } from 'node:fs';
+import { cpSync, renameSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { Member } from './member';
 import { KAFKA_SUPPORT } from '../../../../src/systems/kafka/commands';
@@ -7,7 +7,7 @@ import { KAFKA_SUPPORT } from '../../../../src/systems/kafka/commands';
 const SOURCES = join(__dirname, '../../../../src');
 const SCRIPTS = [
   'workloads/cluster/scripts/member.sh',
-  ...['operator-hook', 'empty-volume', 'free-space', 'kafka-member', 'strimzi-member'].map(
+  ...['operator-hook', 'empty-volume', 'free-space', 'kafka-member', 'strimzi-member', 'confluent-member'].map(
     (name) => `systems/kafka/scripts/${name}.sh`,
   ),
 ];
@@ -42,10 +42,10 @@ function startOnBuiltInObjects(): string {
   return member.script('start').out;
 }
 
-function startOnOperator(roles = 'broker', voterCount = 3, functions = ''): string {
+function startOnOperator(roles = 'broker', voterCount = 3, functions = 'strimzi-member.sh', id = 'node.id=0'): string {
   const voters = Array.from({ length: voterCount }, (_, index) => `${900 + index}@c${index}:9090`);
   const settings = [
-    'node.id=0',
+    id,
     `process.roles=${roles}`,
     `log.dirs=${member.path('data/log')}`,
     `controller.quorum.voters=${voters}`,
@@ -53,9 +53,9 @@ function startOnOperator(roles = 'broker', voterCount = 3, functions = ''): stri
   member.write('server.properties', settings.join('\n'));
   member.unrecorded('kafka-run-class.sh', 'echo started');
   for (const file of SCRIPTS) cpSync(join(SOURCES, file), member.path(`checks/${basename(file)}`));
-  const { PATH, RECORD_DIR, KAFKA_HOME } = member.environment;
+  const { PATH, RECORD_DIR, KAFKA_HOME, TLS_DIR, MEMBER_DIR } = member.environment;
   const hook = { BASH_ENV: member.path('checks/operator-hook.sh'), CDK8S_DATA_FUNCTIONS: functions };
-  const env = { PATH, RECORD_DIR, KAFKA_HOME, ...hook, CDK8S_DATA_BROKERS: BROKERS };
+  const env = { PATH, RECORD_DIR, KAFKA_HOME, TLS_DIR, MEMBER_DIR, ...hook, CDK8S_DATA_BROKERS: BROKERS };
   const args = ['kafka.Kafka', member.path('server.properties')];
   return spawnSync(member.path('bin/kafka-run-class.sh'), args, { env, encoding: 'utf8' }).stdout;
 }
@@ -106,11 +106,19 @@ function startCombinedOnBuiltInObjects(): string {
   return startOnBuiltInObjects();
 }
 
+function startOnConfluent(id?: string): string {
+  renameSync(member.path('kafka/bin/kafka-topics.sh'), member.path('kafka/bin/kafka-topics'));
+  return startOnOperator('broker', 3, 'confluent-member.sh', id);
+}
+
 describe.each([
   ['built-in objects', startOnBuiltInObjects],
   ['built-in objects, with both roles', startCombinedOnBuiltInObjects],
-  ['Strimzi', () => startOnOperator('broker', 3, 'strimzi-member.sh')],
-  ['Strimzi, with both roles', () => startOnOperator('broker,controller', 3, 'strimzi-member.sh')],
+  ['Strimzi', () => startOnOperator()],
+  ['Strimzi, with both roles', () => startOnOperator('broker,controller')],
+  ['Confluent', () => startOnConfluent()],
+  ['Confluent, with both names of the ID', () => startOnConfluent('broker.id=0\nnode.id=0')],
+  ['Confluent, with the former name of the ID', () => startOnConfluent('broker.id=0')],
 ])('on %s, the empty broker 0 beside others', (_, start) => {
   const partition = (leader: string, isr: string, elr = '', lastKnown = '', replicas = '1,2,0') => ({
     out: `\tTopic: facts\tPartition: 3\tLeader: ${leader}\tReplicas: ${replicas}\tIsr: ${isr}\tElr: ${elr}\tLastKnownElr: ${lastKnown}\n`,
@@ -150,6 +158,17 @@ describe.each([
     member.command('kafka/bin/kafka-topics.sh', answer);
     expect(start()).toBe('started\n');
   });
+});
+
+test.each([
+  ['with the mounted certificate', ['tls.key', 'tls.crt', 'ca.crt'], true],
+  ['in plaintext without one', [], false],
+])("Confluent's empty broker asks the others %s", (_, files, usesTls) => {
+  prepare('broker', [BROKERS]);
+  for (const file of files) member.write(`tls/admin/${file}`, `${file}\n`);
+  expect(startOnConfluent()).toBe('started\n');
+  expect(member.read('member/admin.properties').includes('security.protocol=SSL')).toBe(usesTls);
+  expect(member.has('member/admin.pem')).toBe(usesTls);
 });
 
 test.each([

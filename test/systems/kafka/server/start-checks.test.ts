@@ -13,9 +13,9 @@ const membersOnConfluent = (objects: any[]) =>
     .map(({ spec }) => ({ ...spec.mountedVolumes, env: spec.podTemplate.envVars }));
 
 describe.each([
-  ['Strimzi', STRIMZI, membersOnStrimzi, ['kafka-member.sh', 'member.sh', 'strimzi-member.sh']],
-  ['Confluent', CONFLUENT, membersOnConfluent, []],
-])('on %s', (_, operator, membersOf, tools) => {
+  ['Strimzi', STRIMZI, membersOnStrimzi, 'strimzi-member.sh'],
+  ['Confluent', CONFLUENT, membersOnConfluent, 'confluent-member.sh'],
+])('on %s', (_, operator, membersOf, functions) => {
   test('BASH_ENV of brokers and controllers names the script that waits for space, beside the mounts of the user', () => {
     const pods = { mounts: [{ secretName: 'plugin', path: '/mnt/plugin' }] };
     let objects: any[] = [];
@@ -28,8 +28,11 @@ describe.each([
       const mount = volumeMounts.find(({ mountPath }: any) => mountPath === folder);
       const { configMap } = volumes.find(({ name }: any) => name === mount.name);
       const { data, metadata } = objects.find((object) => object.metadata.name === configMap.name);
-      expect(Object.keys(data)).toEqual(['empty-volume.sh', 'free-space.sh', file, ...tools].sort());
-      expect(volumeMounts).toHaveLength(3);
+      expect(Object.keys(data)).toEqual(
+        ['empty-volume.sh', 'free-space.sh', file, 'kafka-member.sh', 'member.sh', functions].sort(),
+      );
+      expect(env).toContainEqual({ name: 'CDK8S_DATA_FUNCTIONS', value: functions });
+      expect(volumeMounts.filter(({ mountPath }: any) => !mountPath.includes('/tls/'))).toHaveLength(3);
       // A removed cluster keeps running, and its pods need the ConfigMap.
       expect(JSON.stringify(metadata)).toContain('Prune=false');
     }
@@ -40,4 +43,17 @@ describe.each([
       /pods\.environment: .* on a full volume.*\n {2}fix: remove BASH_ENV/s,
     );
   });
+});
+
+test("Confluent's brokers mount their certificate where the script of the tools reads it, and controllers don't", () => {
+  const objects = declare({ operator: CONFLUENT }).objects();
+  const { data } = objects.find(({ metadata }) => metadata.name === 'events-start-checks');
+  const [, folder] = /TLS_DIR:=([^}]+)/.exec(data['confluent-member.sh'])!;
+  const loginOf = (kind: string) => {
+    const { volumeMounts, volumes } = objects.find((object) => object.kind === kind).spec.mountedVolumes;
+    const mount = volumeMounts.find(({ mountPath }: any) => mountPath === `${folder}/admin`);
+    return volumes.find(({ name }: any) => name === mount?.name)?.secret.secretName;
+  };
+  expect(loginOf('Kafka')).toBe('events-broker-tls');
+  expect(loginOf('KRaftController')).toBeUndefined();
 });

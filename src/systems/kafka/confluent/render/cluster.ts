@@ -1,5 +1,5 @@
 import { usesMutualTls, mutualTls, PORTS, restClient } from './listeners';
-import { keepsMembers, memberResource, ConfluentInstallation } from './member';
+import { keepsMembers, memberResource, ConfluentInstallation, MEMBER_FUNCTIONS } from './member';
 import { monitoringObjects } from './monitoring';
 import { confluentNetworkPolicy } from './network-policy';
 import { brokersHost, restClass } from './topics';
@@ -33,7 +33,7 @@ export function confluentCluster(path: string, plan: WorkloadPlan, operator: Con
     })),
     ...(hasRacks(plan) ? componentRoles(plan, { ...brokers, permissions: RACK_PERMISSIONS }) : []),
     confluentNetworkPolicy(plan, operator.namespaceName),
-    startChecks(plan),
+    startChecks(plan, MEMBER_FUNCTIONS),
   ];
   return [
     ...neededByMembers.map(protect),

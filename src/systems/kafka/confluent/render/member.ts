@@ -21,11 +21,15 @@ import { mergePodAnnotations, mergePodLabels, podSpecAdditions } from '../../../
 import { podSecurity } from '../../../../render/builtin/pods/pod-security';
 import { byteQuantity } from '../../../../render/builtin/quantity';
 import { addedMounts, addedVolumes } from '../../../../render/builtin/volumes/pod-mounts';
+import { BROKER } from '../../identity';
 import { withStartChecks } from '../../server/start-checks';
 import { certificatePrincipal } from '../../server/subjects';
 import { GROUP } from '../release';
 
 export const API_VERSION = `${GROUP}/v1beta1`;
+
+/** The script that runs Kafka's tools in a broker. */
+export const MEMBER_FUNCTIONS = 'confluent-member.sh';
 
 /** The installation that runs a cluster. */
 export interface ConfluentInstallation {
@@ -54,7 +58,7 @@ export function memberResource(
     replicas,
     resources: { heapBytes },
   } = component;
-  const pod = withStartChecks(path, plan, component, internalBootstrap(plan));
+  const pod = withStartChecks(path, plan, withToolLogin(plan, component), internalBootstrap(plan), MEMBER_FUNCTIONS);
   const [volume] = component.volumes!;
   const storageClass = volume.storageClass ?? plan.site.storageClass;
   const pdb = plan.pdbs.find(({ components }) => components.includes(name));
@@ -97,6 +101,14 @@ export function memberResource(
       ...extraSpec,
     },
   };
+}
+
+/** Mounts the certificate of the brokers where their `MEMBER_FUNCTIONS` read it. */
+function withToolLogin(plan: WorkloadPlan, component: ComponentPlan): ComponentPlan {
+  const { name, pod } = component;
+  if (name !== BROKER || !usesMutualTls(plan)) return component;
+  const login = { path: '/mnt/cdk8s-data/tls/admin', secretName: certificateSecretName(plan, name) };
+  return { ...component, pod: { ...pod, mounts: [...(pod?.mounts ?? []), login] } };
 }
 
 /** Whether the brokers or the controllers keep running when the cluster is removed from the program. */

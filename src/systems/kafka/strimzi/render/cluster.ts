@@ -9,9 +9,8 @@ import { WorkloadPlan } from '../../../../core/plan';
 import { retainsData, withPruneProtection } from '../../../../operators/custom-resources/prune-protection';
 import { Manifest } from '../../../../render/builtin/manifest';
 import { clientServices } from '../../../../render/builtin/networking/service';
-import { commonScript, script } from '../../scripts';
 import { startChecks } from '../../server/start-checks';
-import { STRIMZI_CLUSTER_LABEL } from '../identity';
+import { MEMBER_FUNCTIONS, STRIMZI_CLUSTER_LABEL } from '../identity';
 
 /**
  * Renders a Kafka plan as Strimzi's custom resources, with a Service under the name that clients use.
@@ -27,12 +26,11 @@ export function strimziCluster(
   checkPlan(path, version, plan);
   checkStrimziNames(path, plan);
   const pools = plan.components.map((component) => nodePool(path, plan, component));
-  const tools = [commonScript('member.sh'), script('kafka-member.sh'), script('strimzi-member.sh')];
   // Only the status of the pools has the node IDs that the volumes need, and the Kafka resource owns the brokers'
   // NetworkPolicy.
   const protect = (manifest: Manifest) => withPruneProtection(retainsData(plan), manifest);
   return [
-    ...[startChecks(plan, tools), ...pools].map(protect),
+    ...[startChecks(plan, MEMBER_FUNCTIONS), ...pools].map(protect),
     ...(hasCruiseControl(plan) ? rebalanceTemplate(plan) : []),
     protect(kafkaResource(path, version, plan, pools, topicCopies)),
     ...clientServices(plan).map((service) => withBrokerSelector(plan, service)),

@@ -20,6 +20,7 @@ import {
   withSupportedMounts,
 } from '../../../../render/builtin/volumes/pod-mounts';
 import { withStartChecks } from '../../server/start-checks';
+import { MEMBER_FUNCTIONS } from '../identity';
 
 /** Strimzi's templates have some of the fields of a pod and of a container. */
 type PodTemplate = { metadata?: k8s.ObjectMeta } & Pick<
@@ -110,7 +111,7 @@ export function nodePoolTemplate(
   scales: boolean,
 ): { pod: PodTemplate; kafkaContainer: ContainerTemplate; initContainer: ContainerTemplate } {
   const { termination } = component;
-  const pod = withStartChecks(path, plan, component, replicationAddress(plan), 'strimzi-member.sh');
+  const pod = withStartChecks(path, plan, component, replicationAddress(plan), MEMBER_FUNCTIONS);
   checkPodAdditions(path, component);
   const labels = poolSelector(plan, component.name);
   return {
