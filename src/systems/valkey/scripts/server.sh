@@ -14,7 +14,7 @@
 # Volumes whose times differ by no more than this count as equal, because probes and clocks differ.
 EQUAL_SECONDS=30
 
-# An empty server of a cache waits this long for a missing server.
+# An empty server of a cache waits this long for a missing server, from its start or from the last answer of a server with data.
 CACHE_WAIT_SECONDS=30
 
 is_cache() {
@@ -42,20 +42,20 @@ find_primary() {
 
 # After compare_servers: whether this server may become the primary although others don't answer.
 may_ignore_missing_servers() {
-  if ! is_majority "$answering"; then
-    return 1
-  fi
+  # Writes need a majority of the servers, so every majority of the volumes contains the last writes. An empty volume is no evidence.
   if ((own_time != NO_DATA)); then
-    return 0
+    is_majority "$with_data"
+    return
   fi
   # This server is empty, and a missing one may have the only copy. Only a cache gives that copy up.
-  is_cache && ((SECONDS > CACHE_WAIT_SECONDS))
+  is_cache && is_majority "$answering" && ((SECONDS - ${newer_data_seen:-0} > CACHE_WAIT_SECONDS))
 }
 
 # Fails, and sets `reason`, if another server has newer data or may have it.
 may_be_primary() {
   compare_servers
   if ((newest_time > own_time + EQUAL_SECONDS)); then
+    newer_data_seen=$SECONDS
     nominate_newest
     reason="$newest_host has newer data, and the Sentinels have not promoted a replica yet"
     return 1

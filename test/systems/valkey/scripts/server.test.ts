@@ -82,6 +82,21 @@ describe('an empty server that the Sentinels name as the primary', () => {
     expect(outcome(answers, { SECONDS: '-3600' })).toContain('waiting: only 2 of 3 servers answer');
     expect(outcome(answers, { SECONDS: '3600' })).toBe('primary');
   });
+
+  test('of a cache begins these 30 s again whenever a server with data answers', () => {
+    pod.write('files/valkey.conf', 'appendonly no\n');
+    const pauses = pod.path('pauses');
+    pod.command(
+      'bin/sleep',
+      { when: '1', run: `[ ! -e '${pauses}' ] || kill $PPID; touch '${pauses}'; exit` },
+      { code: 1 },
+    );
+    const [first, ...rest] = peer(2, 0, 'master_link_down_since_seconds:1');
+    const untilPause = { when: first.when, run: `[ -e '${pauses}' ] || printf %s '${first.out}'; exit` };
+    expect(outcome([...NAMED, ...peer(1, 0), untilPause, ...rest], { SECONDS: '3600' })).toMatch(
+      /has newer data.*\nwaiting: only 2 of 3 servers answer/,
+    );
+  });
 });
 
 describe('a server with data that the Sentinels name as the primary', () => {
@@ -89,6 +104,11 @@ describe('a server with data that the Sentinels name as the primary', () => {
 
   test('starts after all pods stopped together, also while one of them is missing', () => {
     expect(outcome([...NAMED, ...peer(1, MOMENT + 4)])).toBe('primary');
+  });
+
+  test('waits for a missing server if the other one is empty, because its own volume may be outdated', () => {
+    expect(outcome([...NAMED, ...peer(1, 0)])).toContain('waiting: only 2 of 3 servers answer');
+    expect(outcome([...NAMED, ...peer(1, 0), ...peer(2, 0)])).toBe('primary');
   });
 
   test.each([
