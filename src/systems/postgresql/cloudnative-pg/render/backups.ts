@@ -7,6 +7,7 @@ import { refuse } from '../../../../core/guarantees/message';
 import { CloudIdentity, ObjectStoreKind, ObjectStoreRequest, RestorePlan, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
 import { cronWithSeconds } from '../../../../core/props/cron';
+import { retainsData, withPruneProtection } from '../../../../operators/custom-resources/prune-protection';
 import { sortedJson } from '../../../../render/builtin/content-hash';
 import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
 import { partName } from '../../../../render/builtin/names';
@@ -92,7 +93,8 @@ export function backupObjects(plan: WorkloadPlan): Manifest[] {
       ? []
       : [
           archiveOwnerConfigMap(plan),
-          objectStore(plan, BACKUP_STORE, backup.store, `${backup.keepDays}d`),
+          // A Cluster that outlives its declaration would fill its volumes with WAL that it can't archive.
+          withPruneProtection(retainsData(plan), objectStore(plan, BACKUP_STORE, backup.store, `${backup.keepDays}d`)),
           {
             apiVersion: API_VERSION,
             kind: 'ScheduledBackup',

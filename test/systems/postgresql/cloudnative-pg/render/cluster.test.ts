@@ -63,6 +63,11 @@ test("GitOps tools don't prune the Cluster, because it owns the claims", () => {
   expect(operated().find('Cluster').metadata.annotations['argocd.argoproj.io/sync-options']).toContain('Prune=false');
 });
 
+test('GitOps tools keep the store of a kept Cluster, which would otherwise fill its volumes with WAL', () => {
+  const { annotations } = operated({ backup: { store: STORE } }).find('ObjectStore').metadata;
+  expect(annotations['argocd.argoproj.io/sync-options']).toContain('Prune=false');
+});
+
 describe('users', () => {
   function granted() {
     const { db, find, workload } = operated({ pooler: {} });
