@@ -110,7 +110,9 @@ export class KafkaEngine implements LibraryEngine<KafkaOptions> {
       configTask(taskContext, brokerSettings),
       featuresTask(taskContext, cluster.metadataVersion),
       rebalanceTask(taskContext, request.replicas, draining, rebalanceSpeed),
-      ...(members.some((group) => recordMounts(request, group).length > 0) ? [initializedTask(taskContext)] : []),
+      ...(members.some((group) => recordMounts(request, group).length > 0)
+        ? [initializedTask(taskContext, request.operatorName)]
+        : []),
     ];
     const { metrics } = request;
     const builtinOptions = BUILTIN_OPTIONS.filter((option) => options[option] !== undefined);

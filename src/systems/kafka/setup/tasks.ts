@@ -205,12 +205,15 @@ export function featuresTask(context: TaskContext, metadataVersion: string): Tas
 }
 
 /** Records that the cluster has served. No operator does that. */
-export function initializedTask({ name, image }: TaskContext): TaskPlan {
+export function initializedTask({ name, image }: TaskContext, operatorName?: string): TaskPlan {
   const task = recordTask({
     image,
     runAsUser: KAFKA_USER,
     serviceName: name,
     configMapName: initializedConfigMap(name),
   });
-  return { ...task, job: SHARED_JOB_NAME, environment: { ...task.environment, MEMBER_DIR: TASK_FOLDER } };
+  // Strimzi creates the topics and users itself, so nobody would miss a Job that has given up.
+  const patience = operatorName === 'strimzi' && { WAIT_SECONDS: '86400' };
+  const environment = { ...task.environment, MEMBER_DIR: TASK_FOLDER, ...patience };
+  return { ...task, job: SHARED_JOB_NAME, environment };
 }

@@ -1,6 +1,6 @@
 import { Size } from 'cdk8s';
 import { DataStorage, Failure, KafkaClusterProps, Risk, Rule } from '../../../../src';
-import { CONFLUENT } from '../confluent/declare';
+import { CONFLUENT, variablesOf } from '../confluent/declare';
 import { declare, STRIMZI } from '../strimzi/declare';
 
 const MOUNT = '"mountPath":"/mnt/cdk8s-data/initialized"';
@@ -42,4 +42,15 @@ test('brokers with ephemeral storage start empty, but the controllers of Strimzi
   const storage = DataStorage.ephemeral(Size.gibibytes(10));
   expect(recordOf({ storage, guarantees })).toEqual({ readers: ['events-controller'], isWritten: true });
   expect(recordOf({ storage, guarantees, operator: undefined })).toEqual({ readers: [], isWritten: false });
+});
+
+test("the Job waits a day for Strimzi's first broker, and no longer than usual where it has other tasks", () => {
+  const patienceOn = (props: Partial<KafkaClusterProps>) =>
+    variablesOf(
+      declare(props)
+        .objects()
+        .find(({ kind }) => kind === 'Job').spec.template,
+    ).WAIT_SECONDS;
+  expect(patienceOn({})).toBe('86400');
+  expect(patienceOn({ operator: undefined })).toBeUndefined();
 });
