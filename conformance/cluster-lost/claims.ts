@@ -27,6 +27,12 @@ export const CLUSTER_LOST_CLAIMS: readonly Claim[] = [
     'that disk is lost with the Kubernetes cluster, and its controller starts first: it waits for the others, and joins them',
   ),
   kafka(
+    'kafka-no-broker-disk',
+    KEEPS,
+    [],
+    "the disk of a broker is lost with the Kubernetes cluster, and it starts first: with the manual's record it waits for the others",
+  ),
+  kafka(
     'kafka-no-broker-disks',
     KEEPS,
     [],

@@ -34,6 +34,9 @@ describe('Kafka', () => {
   test('bootstraps no second quorum when the first disk is lost too', () =>
     record('kafka-no-first-disk', () => kafka.loseClusterAndFirstDisk(world)));
 
+  test('keeps all messages when the disk of a broker is lost too', () =>
+    record('kafka-no-broker-disk', () => kafka.loseClusterAndBrokerDisk(cluster, world)));
+
   test('does not open empty when all brokers have lost their disks', () =>
     record('kafka-no-broker-disks', () => kafka.loseAllBrokerDisks(cluster, world)));
 });

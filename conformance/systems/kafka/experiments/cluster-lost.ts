@@ -1,6 +1,7 @@
 // Tests the loss of the Kubernetes cluster, after which the same manifests are applied to the same volumes.
-import { expectRecord, expectWaiting, permitEmptyStart } from './empty-volumes';
+import { expectRecord, expectWaiting, permitEmptyStart, replaceLastLeader } from './empty-volumes';
 import { LocalCluster } from '../../../harness/cluster/cluster';
+import { documentedCommands, runCommands } from '../../../harness/documented';
 import { expected } from '../../../harness/guarantees/broken';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { loseClaim, loseObjects } from '../../../harness/lost-cluster';
@@ -76,17 +77,43 @@ export async function loseClusterAndFirstDisk(world: KafkaWorld): Promise<Figure
   await api.applyAll([
     { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata, spec: { ...spec, volumeName: undefined } },
   ]);
-  const alone = (object: KubeObject) =>
-    object.kind !== 'StatefulSet'
-      ? object
-      : { ...object, spec: { ...object.spec, replicas: object.metadata.name.endsWith('controller') ? 1 : 0 } };
-  await api.applyAll(world.objects.map(alone));
+  await applyWithReplicas(world, { controller: 1, broker: 0 });
   await prepareLog(world, first, /waiting: |founder: /);
   await world.applyUnwatched();
   const log = await prepareLog(world, first, /founder: /);
   expected(log.includes('founder: no'), `the controller with the empty disk bootstraps a second quorum: ${log}`);
   await world.allReady();
   return nothingLost(world);
+}
+
+/**
+ * Broker 0 has an empty volume, and starts before the others, so Kafka could elect it. With the manual's record it must
+ * wait for them.
+ */
+export async function loseClusterAndBrokerDisk(cluster: LocalCluster, world: KafkaWorld): Promise<Figures> {
+  const { api, namespace } = world;
+  await world.jobDone();
+  world.writer.close();
+  await loseObjects(api, namespace, world.objects);
+  await cluster.emptyVolume(namespace, world.claimName('broker', 0));
+  const commands = documentedCommands('tasks/lost-cluster.md', 'Kafka and Cassandra');
+  await runCommands(cluster, commands.replaceAll('-n orders', `-n ${namespace}`));
+  await applyWithReplicas(world, { controller: world.count('controller'), broker: 1 });
+  await expectWaiting(cluster, world.pods('broker'), 1);
+  await world.applyUnwatched();
+  const elections = Number(await replaceLastLeader(cluster, world, 0));
+  await world.allReady();
+  return { ...(await nothingLost(world)), elections };
+}
+
+function applyWithReplicas(world: KafkaWorld, replicas: Record<'broker' | 'controller', number>) {
+  const scaled = (object: KubeObject) => {
+    const component = object.metadata.name.endsWith('controller') ? 'controller' : 'broker';
+    return object.kind === 'StatefulSet'
+      ? { ...object, spec: { ...object.spec, replicas: replicas[component] } }
+      : object;
+  };
+  return world.api.applyAll(world.objects.map(scaled));
 }
 
 /** The brokers must not open their partitions empty, until a person permits it as the manual says. */
