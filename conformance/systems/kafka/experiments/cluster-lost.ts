@@ -5,9 +5,11 @@ import { documentedCommands, runCommands } from '../../../harness/documented';
 import { expected } from '../../../harness/guarantees/broken';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { loseClaim, loseObjects } from '../../../harness/lost-cluster';
+import { poll } from '../../../harness/poll';
 import { Figures, seconds } from '../../../harness/record';
 import { CLUSTER } from '../declaration';
 import { KafkaWorld, PATIENCE_SECONDS } from '../world';
+import { Writer } from '../writer';
 
 async function nothingLost(world: KafkaWorld): Promise<Figures> {
   const { acknowledged, lost } = await world.read();
@@ -128,7 +130,17 @@ export async function loseAllBrokerDisks(cluster: LocalCluster, world: KafkaWorl
   await permitEmptyStart(cluster, namespace);
   const back = await seconds(() => world.apply().then(() => world.allReady()));
   await world.allInSync();
-  await world.writer.goesOn(120);
+  // The earlier experiments have closed the log of the world's writer.
+  const writer = new Writer(api, namespace);
+  writer.follow();
+  try {
+    const since = Date.now();
+    await poll('writes continue', async () => writer.acknowledged.filter(({ at }) => at > since).length >= 20, {
+      seconds: 120,
+    });
+  } finally {
+    writer.close();
+  }
   await expectRecord(cluster, namespace);
   return { ...figures, back };
 }
