@@ -4,6 +4,7 @@ import { basename, join } from 'path';
 import { pagesIn, root } from './pages';
 import { commandsOfPage as commandsOfCaReplacement } from '../../conformance/certificates/runbook';
 import { commandsOfPage } from '../../conformance/harness/documented';
+import { recordCommands } from '../../conformance/systems/kafka/experiments/cluster-lost';
 import { rescueCommands } from '../../conformance/systems/postgresql/restores/rescue';
 import { COMMANDS } from '../../conformance/tasks/commands';
 
@@ -21,7 +22,7 @@ const NEVER_RUN: Readonly<Record<string, readonly string[] | undefined>> = {
 const SELECTED = [...Object.values(COMMANDS), commandsOfCaReplacement()].flatMap(Object.values<string>);
 
 function isRun(command: string): boolean {
-  return SELECTED.includes(command) || rescueCommands().includes(command);
+  return SELECTED.includes(command) || [rescueCommands(), recordCommands()].some((run) => run.includes(command));
 }
 
 test.each(pagesIn('docs/tasks').map((page) => basename(page)))('each command of %s is either run or listed', (name) => {

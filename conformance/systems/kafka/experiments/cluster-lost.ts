@@ -88,6 +88,11 @@ export async function loseClusterAndFirstDisk(world: KafkaWorld): Promise<Figure
   return nothingLost(world);
 }
 
+/** Returns the manual's commands that create the record of a cluster that had data. */
+export function recordCommands(): string {
+  return documentedCommands('tasks/lost-cluster.md', 'Kafka and Cassandra');
+}
+
 /**
  * Broker 0 has an empty volume, and starts before the others, so Kafka could elect it. With the manual's record it must
  * wait for them.
@@ -98,8 +103,7 @@ export async function loseClusterAndBrokerDisk(cluster: LocalCluster, world: Kaf
   world.writer.close();
   await loseObjects(api, namespace, world.objects);
   await cluster.emptyVolume(namespace, world.claimName('broker', 0));
-  const commands = documentedCommands('tasks/lost-cluster.md', 'Kafka and Cassandra');
-  await runCommands(cluster, commands.replaceAll('-n orders', `-n ${namespace}`));
+  await runCommands(cluster, recordCommands().replaceAll('-n orders', `-n ${namespace}`));
   await applyWithReplicas(world, { controller: world.count('controller'), broker: 1 });
   await expectWaiting(cluster, world.pods('broker'), 1);
   await world.applyUnwatched();
