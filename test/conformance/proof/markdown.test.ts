@@ -46,8 +46,9 @@ test('no experiment with a database claims a guarantee of delivery', () => {
 });
 
 test('no experiment that must keep all acknowledged writes lost one', () => {
-  // these controls show that the changes lose data without their steps
-  const controls = CLAIMS.filter(({ suite, done }) => suite === 'advice' && done.startsWith('control:')).map(
+  // these controls show that data is lost without the steps of a change, or without the Job that keeps the PVCs
+  const suites = ['advice', 'cloudnative-pg-retain'];
+  const controls = CLAIMS.filter(({ suite, done }) => suites.includes(suite) && done.startsWith('control:')).map(
     ({ suite, experiment }) => `${suite}/${experiment}`,
   );
   const lost = Object.entries(readProof()).flatMap(([suite, { experiments }]) =>
