@@ -30,7 +30,7 @@ export const CLUSTER_LOST_CLAIMS: readonly Claim[] = [
     'kafka-no-broker-disk',
     KEEPS,
     [],
-    "the disk of a broker is lost with the Kubernetes cluster, and it starts first: with the manual's record it waits for the others",
+    'the disk of a broker is lost with the Kubernetes cluster, and it starts first: it waits for the others',
   ),
   kafka(
     'kafka-no-broker-disks',

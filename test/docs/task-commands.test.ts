@@ -4,7 +4,6 @@ import { basename, join } from 'path';
 import { pagesIn, root } from './pages';
 import { commandsOfPage as commandsOfCaReplacement } from '../../conformance/certificates/runbook';
 import { commandsOfPage } from '../../conformance/harness/documented';
-import { recordCommands } from '../../conformance/systems/kafka/experiments/cluster-lost';
 import { rescueCommands } from '../../conformance/systems/postgresql/restores/rescue';
 import { COMMANDS } from '../../conformance/tasks/commands';
 
@@ -14,7 +13,7 @@ const EXPERIMENTS = join(root, 'conformance/tasks');
 const NEVER_RUN: Readonly<Record<string, readonly string[] | undefined>> = {
   'backup.md': ['MedusaBackupJob', 'medusabackups', 'db-drill-now', 'exec -it'],
   'credentials.md': ['cqlsh'],
-  'lost-cluster.md': ['cnpg.io/hibernation', 'velero restore', '-c prepare'],
+  'lost-cluster.md': ['cnpg.io/hibernation', 'velero restore', '-c prepare', 'initialized=true'],
   'maintain.md': ['taint'],
   'upgrade.md': ['check --previous', 'vendor'],
 };
@@ -22,7 +21,7 @@ const NEVER_RUN: Readonly<Record<string, readonly string[] | undefined>> = {
 const SELECTED = [...Object.values(COMMANDS), commandsOfCaReplacement()].flatMap(Object.values<string>);
 
 function isRun(command: string): boolean {
-  return SELECTED.includes(command) || [rescueCommands(), recordCommands()].some((run) => run.includes(command));
+  return SELECTED.includes(command) || rescueCommands().includes(command);
 }
 
 test.each(pagesIn('docs/tasks').map((page) => basename(page)))('each command of %s is either run or listed', (name) => {

@@ -15,6 +15,7 @@ import { refuse } from '../../core/guarantees/message';
  * - Certificates have the subject `CN=<id>-<component>,O=<ns>`, and those of users `CN=<user>,OU=<id>,O=<ns>`.
  * - A declared user has an ACL that denies Delete on the group `cdk8s-data.declared-user`.
  * - The key `initialized` of the ConfigMap `<id>-initialized` records that a cluster with retained volumes has served.
+ *   Without that key, `start-empty` permits brokers to start on empty volumes.
  * - On an existing cluster, the ConfigMap `<id>-kafka-created` lists the topics and ACLs that the Job has created.
  * - Strimzi's pods are `<id>-<id>-<component>-<node ID>`, with the PVCs `data-0-<pod>`. Confluent's are
  *   `<id>-<component>-<N>`, with `data0-<pod>`.

@@ -1,7 +1,6 @@
 // Tests the loss of the Kubernetes cluster, after which the same manifests are applied to the same volumes.
 import { expectRecord, expectWaiting, permitEmptyStart, replaceLastLeader } from './empty-volumes';
 import { LocalCluster } from '../../../harness/cluster/cluster';
-import { documentedCommands, runCommands } from '../../../harness/documented';
 import { expected } from '../../../harness/guarantees/broken';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { loseClaim, loseObjects } from '../../../harness/lost-cluster';
@@ -88,14 +87,9 @@ export async function loseClusterAndFirstDisk(world: KafkaWorld): Promise<Figure
   return nothingLost(world);
 }
 
-/** Returns the manual's commands that create the record of a cluster that had data. */
-export function recordCommands(): string {
-  return documentedCommands('tasks/lost-cluster.md', 'Kafka and Cassandra');
-}
-
 /**
- * Broker 0 has an empty volume, and starts before the others, so Kafka could elect it. With the manual's record it must
- * wait for them.
+ * Broker 0 has an empty volume, and starts before the others, so Kafka could elect it. It must wait for them,
+ * although the record is lost.
  */
 export async function loseClusterAndBrokerDisk(cluster: LocalCluster, world: KafkaWorld): Promise<Figures> {
   const { api, namespace } = world;
@@ -103,7 +97,6 @@ export async function loseClusterAndBrokerDisk(cluster: LocalCluster, world: Kaf
   world.writer.close();
   await loseObjects(api, namespace, world.objects);
   await cluster.emptyVolume(namespace, world.claimName('broker', 0));
-  await runCommands(cluster, recordCommands().replaceAll('-n orders', `-n ${namespace}`));
   await applyWithReplicas(world, { controller: world.count('controller'), broker: 1 });
   await expectWaiting(cluster, world.pods('broker'), 1);
   await world.applyUnwatched();

@@ -64,6 +64,7 @@ export async function replaceLastLeader(cluster: LocalCluster, world: KafkaWorld
 }
 
 export async function expectRecord({ api }: LocalCluster, namespace: string): Promise<void> {
-  const isRecorded = async () => (await api.get('v1', 'ConfigMap', `${CLUSTER}-initialized`, namespace)) !== undefined;
+  const isRecorded = async () =>
+    (await api.get('v1', 'ConfigMap', `${CLUSTER}-initialized`, namespace))?.data?.initialized === 'true';
   await poll('the cluster is recorded', isRecorded, { seconds: 300 });
 }

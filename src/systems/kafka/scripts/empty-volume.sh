@@ -4,8 +4,9 @@
 # Guarantees:
 # - Once record.sh has recorded the cluster, a member with an empty volume starts only beside members that run, from which it can copy.
 #   Those had data, or have started by the same rule.
+# - The record is lost with the Kubernetes cluster. With ask_controllers, the ACLs in restored metadata stand for it.
 # - With wait_until_replaced, an empty broker starts only when Kafka can't make it the leader of a partition that has other replicas.
-# - Until then the container keeps running, and the server starts without a back-off then, or when the record is deleted.
+# - Until then the container keeps running, and the server starts without a back-off then, or when the record has only the key start-empty.
 # - A member that has run on its volume never waits.
 #
 # Environment: RECORD_DIR, the optional mount of the record.
@@ -24,6 +25,33 @@ has_run() {
   return 1
 }
 
+had_data() {
+  [ -e "$RECORD_DIR/initialized" ] || { [ -n "${has_acls:-}" ] && [ ! -e "$RECORD_DIR/start-empty" ]; }
+}
+
+# ask_controllers PROPERTIES: in a cluster without a record, sets has_acls if it has served before. It needs the functions of kafka-member.sh.
+#
+# ACLs are created through a broker, and no client writes without one. Controllers list no topics or brokers. One that has just been elected
+# may answer before it has loaded the ACLs (StandardAuthorizerData.acls), so an empty list must come twice.
+ask_controllers() {
+  # shellcheck disable=SC2034 # kafka_tool reads it; no server runs yet
+  local controllers empty_lists=0 logged='' TOOL_MEMORY_PERCENT=60
+  grep -q '^authorizer\.class\.name' "$1" || return 0
+  controllers=$(sed -nE 's/[0-9]+@//g; s/^controller\.quorum\.(voters|bootstrap\.servers)[=[:blank:]]+//p' "$1" | tail -n 1)
+  # shellcheck disable=SC2154 # ask sets answer and reason
+  while [[ -d $RECORD_DIR && -z $(ls "$RECORD_DIR") && -z ${has_acls:-} ]] && ((empty_lists < 2)); do
+    if ! ask 60 kafka-acls.sh --bootstrap-controller "$controllers" --command-config "$(admin_configuration 60)" --list; then
+      [ -n "$logged" ] || echo "waiting: this volume is empty, and the controllers can't be asked whether the cluster is new: $reason"
+      logged=yes
+      sleep "$PEER_PAUSE_SECONDS"
+    elif [[ $answer == *'(principal='* ]]; then
+      has_acls=yes
+    else
+      empty_lists=$((empty_lists + 1))
+    fi
+  done
+}
+
 # count_listening HOST:PORT...: a name with several addresses counts once, if any of them accepts a connection.
 count_listening() {
   local address count=0
@@ -40,7 +68,7 @@ count_listening() {
 wait_for_peers() {
   local reason=$1 needed=$2 logged=''
   shift 2
-  while [ -e "$RECORD_DIR/initialized" ] && (($(count_listening "$@") < needed)); do
+  while had_data && (($(count_listening "$@") < needed)); do
     if [ -z "$logged" ]; then
       echo "waiting: this volume is empty, and $reason, but the cluster had data." \
         'See docs/kafka/changes.md#recover-from-the-loss-of-all-volumes'
@@ -65,7 +93,7 @@ wait_until_replaced() {
   # shellcheck disable=SC2034 # kafka_tool reads it; no server runs yet
   local state logged='' TOOL_MEMORY_PERCENT=60
   # shellcheck disable=SC2154 # describe_partitions sets reason and partitions
-  while [ -e "$RECORD_DIR/initialized" ]; do
+  while had_data; do
     if BOOTSTRAP=$1 describe_partitions 60; then
       state=$(awk -v id=",$2," '
         $2 == id { next }

@@ -43,13 +43,15 @@ if [[ $0 == *kafka-run-class* && " $* " == *' kafka.Kafka '* ]]; then
     # shellcheck source=empty-volume.sh
     . "${BASH_SOURCE[0]%/*}/empty-volume.sh"
     if ! has_run "${folders[@]}"; then
-      case $roles in
-        *controller*) wait_for_quorum "${voters[@]#*@}" ;;
-        *) wait_for_broker "${CDK8S_DATA_BROKERS:-}" ;;
-      esac
+      [[ $roles != *controller* ]] || wait_for_quorum "${voters[@]#*@}"
       if [ -n "$BROKER_PORT" ]; then
         # shellcheck source=strimzi-member.sh
         SERVER_PROPERTIES=$2 && . "${BASH_SOURCE[0]%/*}/$CDK8S_DATA_FUNCTIONS"
+        # A static quorum may need this member before it can answer.
+        if [[ $roles != *controller* ]]; then
+          ask_controllers "$2"
+          wait_for_broker "$CDK8S_DATA_BROKERS"
+        fi
         wait_until_replaced "$CDK8S_DATA_BROKERS" "$(setting_values 'node\.id|broker\.id' "$2" | awk 'END { print $1 }')"
       fi
     fi

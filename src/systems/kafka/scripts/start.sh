@@ -96,6 +96,8 @@ exit_if_stopping
 wait_for_free_space
 wait_for_own_name || refuse "$(own_name) does not resolve; the headless Service must publish not-ready addresses"
 if [ -n "${BROKER_PORT:-}" ] && ! has_run "$DATA_DIR"; then
+  # The founder is a controller too, and there is no quorum before it starts.
+  [ "$(cat "$MEMBER_DIR/founder" 2>/dev/null)" = yes ] || ask_controllers "$MEMBER_DIR/files/server.properties"
   wait_for_broker "$HEADLESS:$BROKER_PORT"
   wait_until_replaced "$HEADLESS:$BROKER_PORT" "$(node_id)"
 fi

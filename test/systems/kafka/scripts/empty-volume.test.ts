@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync, renameSync } from 'node:fs';
+import { cpSync, existsSync, renameSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { Member } from './member';
+import { Member, recorded } from './member';
 import { KAFKA_SUPPORT } from '../../../../src/systems/kafka/commands';
 
 const SOURCES = join(__dirname, '../../../../src');
@@ -14,12 +14,17 @@ const SCRIPTS = [
 const BROKERS = 'events-broker.orders.svc:9091';
 const SEGMENT = 'data/log/__cluster_metadata-0/00000000000000000000.log';
 
+const AUTHORIZER = 'authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer';
+const CONTROLLERS = 'c0:9090,c1:9090,c2:9090';
+
 let member: Member;
+let authorizer: string;
 afterEach(() => member.remove());
 
 /** A member with an empty volume in a recorded cluster. A person deletes the record during its second pause. */
 function prepare(role: 'broker' | 'controller', listening: string[]): void {
   member = new Member(role, 0, { CLUSTER_ID: 'id', ADVERTISED: 'INTERNAL:9091' });
+  authorizer = AUTHORIZER;
   member.environment.RECORD_DIR = member.path('record');
   member.write('record/initialized', 'true');
   member.write('listening', listening.join('\n'));
@@ -36,7 +41,7 @@ function prepare(role: 'broker' | 'controller', listening: string[]): void {
 }
 
 function startOnBuiltInObjects(): string {
-  member.write('member/files/server.properties', '');
+  member.write('member/files/server.properties', `${authorizer}\ncontroller.quorum.bootstrap.servers=${CONTROLLERS}\n`);
   member.write('member/files/controller.properties', '');
   member.command('kafka/bin/kafka-server-start.sh', { out: 'started\n' });
   return member.script('start').out;
@@ -46,6 +51,7 @@ function startOnOperator(roles = 'broker', voterCount = 3, functions = 'strimzi-
   const voters = Array.from({ length: voterCount }, (_, index) => `${900 + index}@c${index}:9090`);
   const settings = [
     id,
+    authorizer,
     `process.roles=${roles}`,
     `log.dirs=${member.path('data/log')}`,
     `controller.quorum.voters=${voters}`,
@@ -107,7 +113,8 @@ function startCombinedOnBuiltInObjects(): string {
 }
 
 function startOnConfluent(id?: string): string {
-  renameSync(member.path('kafka/bin/kafka-topics.sh'), member.path('kafka/bin/kafka-topics'));
+  const tools = ['topics', 'acls'].map((name) => member.path(`kafka/bin/kafka-${name}`));
+  for (const tool of tools.filter((one) => existsSync(`${one}.sh`))) renameSync(`${tool}.sh`, tool);
   return startOnOperator('broker', 3, 'confluent-member.sh', id);
 }
 
@@ -158,6 +165,83 @@ describe.each([
     member.command('kafka/bin/kafka-topics.sh', answer);
     expect(start()).toBe('started\n');
   });
+});
+
+describe('without a record', () => {
+  const ACLS = recorded('4.3.1-acls');
+  const questions = () => member.calls().filter((call) => call.startsWith('kafka-acls'));
+
+  /** The controllers give these answers in turn; `undefined` is a failure. A person permits the start during the second pause. */
+  function answer(...lists: (string | undefined)[]): void {
+    lists.forEach((list, index) => list === undefined || member.write(`lists/${index}`, list));
+    const next = `$(($(grep -c ^kafka-acls '${member.path('calls')}') - 1))`;
+    member.command('kafka/bin/kafka-acls.sh', { run: `cat "${member.path('lists')}/${next}"; exit` });
+    const pauses = member.path('pauses');
+    member.unrecorded('sleep', `[ ! -e '${pauses}' ] || touch "$RECORD_DIR/start-empty"; echo >>'${pauses}'`);
+  }
+
+  beforeEach(() => {
+    prepare('broker', []);
+    rmSync(member.path('record/initialized'));
+  });
+
+  describe.each([
+    ['built-in objects', startOnBuiltInObjects],
+    ['built-in objects, with both roles', startCombinedOnBuiltInObjects],
+    ['Strimzi', () => startOnOperator()],
+    ['Confluent', () => startOnConfluent()],
+  ])('on %s, an empty broker', (_, start) => {
+    test.each([
+      ['at once', [ACLS]],
+      ['only when they are asked again', ['', ACLS]],
+    ])('waits for the others if restored controllers list ACLs %s', (__, lists) => {
+      answer(...lists);
+      expectWait(start(), 'no other broker runs');
+      expect(member.has('record/start-empty')).toBe(true);
+      expect(questions()[0]).toContain(`--bootstrap-controller ${CONTROLLERS} `);
+    });
+
+    test('waits beside the others if it was the last leader', () => {
+      answer(ACLS);
+      member.write('listening', BROKERS);
+      const out = '\tTopic: facts\tPartition: 0\tLeader: none\tReplicas: 1,0\tIsr: \tElr: 0\tLastKnownElr: 0\n';
+      member.command('kafka/bin/kafka-topics.sh', { out });
+      expect(start()).toMatch(KAFKA_SUPPORT.logErrors![1].pattern);
+    });
+
+    test('of a new cluster starts alone, but not before the controllers answer', () => {
+      answer(undefined, '', '');
+      expect(start()).toMatch(/^waiting: .* the controllers can't be asked .*\nstarted\n$/);
+      expect(questions()).toHaveLength(3);
+      expect(member.has('record/start-empty')).toBe(false);
+    });
+
+    test.each<[string, () => void]>([
+      ['a person has permitted that', () => member.write('record/start-empty', 'true')],
+      ['its storage is not retained', () => rmSync(member.path('record'), { recursive: true })],
+      ['the cluster has no authorizer', () => (authorizer = '')],
+    ])('starts without a question if %s', (__, arrange) => {
+      answer(ACLS);
+      arrange();
+      expect(start()).toBe('started\n');
+      expect(questions()).toEqual([]);
+    });
+  });
+
+  test.each([
+    ['the founder', () => (member.write('member/founder', 'yes'), startCombinedOnBuiltInObjects())],
+    ["an operator's member with both roles", () => startOnOperator('broker,controller')],
+  ])('%s asks no quorum, which may need it', (_, start) => {
+    answer();
+    expect(start()).toBe('started\n');
+    expect(questions()).toEqual([]);
+  });
+});
+
+test('the record of a cluster that has served again ends the permission to start empty', () => {
+  prepare('broker', []);
+  member.write('record/start-empty', 'true');
+  expectWait(startOnBuiltInObjects(), 'no other broker runs');
 });
 
 test.each([
