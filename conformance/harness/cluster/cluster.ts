@@ -261,7 +261,8 @@ export class LocalCluster {
       throw new Error(`the disk of ${namespace}/${claim} is already empty`);
     }
     for (const entry of entries) {
-      fs.rmSync(path.join(folder, entry), { recursive: true, force: true });
+      // A running server may create a file meanwhile.
+      fs.rmSync(path.join(folder, entry), { recursive: true, force: true, maxRetries: 5 });
     }
   }
 
