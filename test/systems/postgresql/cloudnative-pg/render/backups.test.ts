@@ -49,3 +49,12 @@ test('a PYTHONPATH of the instances is refused with backups, because it would re
   expect(() => declare({ ...OPERATED, backup: { store: STORE }, pods })).toThrow('fix: remove PYTHONPATH');
   expect(() => declare({ ...OPERATED, pods })).not.toThrow();
 });
+
+test('a restored Cluster names its max_connections, because the base backup may have had fewer than the later WAL', () => {
+  const connectionsOf = (props = {}) =>
+    declare({ ...OPERATED, ...props }).find('Cluster').spec.postgresql.parameters.max_connections;
+  const restore = { store: STORE, clusterName: 'former' };
+  expect(connectionsOf({ restore })).toBe('100');
+  expect(connectionsOf({ restore, config: { max_connections: '200' } })).toBe('200');
+  expect(connectionsOf()).toBeUndefined();
+});
