@@ -46,9 +46,6 @@ export function serverSettings(
   const maintenanceMebibytes = clampToInteger(8, memoryMebibytes / 16, 1024);
   const bufferBytes = parseSettingBytes(sharedBuffers, 8192) + maintenanceMebibytes * MIB;
   const connections = resolveMaxConnections(request, memoryBytes, bufferBytes, config);
-  // Without a declared max_connections, the operator recovers with that of the base backup, and hangs where the WAL
-  // raises it: writeRecoveryConfiguration in its pkg/management/postgres/restore.go.
-  const replaysWal = hasOperator && options.restore !== undefined;
   // PostgreSQL lowers a minimum that is above the maximum, and CloudNativePG refuses it.
   const minWalMebibytes = parseSettingBytes(config.min_wal_size ?? '0', MIB) / MIB;
   const usualMaxWal = clampToInteger(128, walMebibytes / 4, 4096);
@@ -61,7 +58,7 @@ export function serverSettings(
     // Another quarter if all connections sort at the same time.
     work_mem: `${clampToInteger(1, memoryMebibytes / 4 / connections, 64)}MB`,
     maintenance_work_mem: `${maintenanceMebibytes}MB`,
-    ...((connections < DEFAULT_CONNECTIONS || replaysWal) && { max_connections: String(connections) }),
+    ...(connections < DEFAULT_CONNECTIONS && { max_connections: String(connections) }),
     // The server stops if the write-ahead log fills the volume.
     max_wal_size: `${maxWalMebibytes}MB`,
     // Without a limit, the slot of a lost standby or of a forgotten subscriber keeps the log until the volume is full.

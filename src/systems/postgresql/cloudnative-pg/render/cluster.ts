@@ -28,6 +28,7 @@ import { mergePodAnnotations, podSpecAdditions } from '../../../../render/builti
 import { byteQuantity } from '../../../../render/builtin/quantity';
 import { SERVER, SETUP_ROLE } from '../../identity';
 import { isSuperuser } from '../../roles/superuser';
+import { DEFAULT_CONNECTIONS } from '../../settings/connection-memory';
 import { hasBuiltinLocale } from '../../setup/locale';
 
 /**
@@ -94,6 +95,9 @@ export function clusterResource(
             ...(extensions().includes('pg_stat_statements') && STAT_STATEMENTS_SETTINGS),
             ...(copiesSlots() && SLOT_SYNC_SETTINGS),
             ...(hasStandbys && !plan.pair && QUICK_RECONNECTION),
+            // Otherwise the operator recovers with the value of the base backup, and hangs where the WAL raises it:
+            // writeRecoveryConfiguration in its pkg/management/postgres/restore.go.
+            ...(plan.restore && { max_connections: String(DEFAULT_CONNECTIONS) }),
             ...parameters,
           }),
         }),
