@@ -32,6 +32,7 @@ export async function reinstallBesideFinishedJob(world: EvidenceWorld): Promise<
   for (const object of objects.filter(({ kind }) => kind !== 'Job')) await api.delete(object);
   await world.failsWith([VALKEY], /^sessions +Valkey +leftovers .*Job/m, /^found only leftovers of sessions/m);
   await world.kubectl('delete pvc,secrets --all');
+  await world.kubectl(`delete configmap ${VALKEY}-initialized`);
   const before = (await world.preflight(objects)).out;
   const isForeseen = /^FAILED +secrets .*sessions-admin-password does not exist, and the Job \S+ has completed/m;
   expected(isForeseen.test(before), `preflight printed:\n${before}`);

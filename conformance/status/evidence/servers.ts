@@ -9,10 +9,10 @@ const VALKEY_CLI = 'valkey-cli -s /tmp/valkey.sock';
 const POSTGRES_SERVER = ['db-server-0', 'server'] as const;
 const POSTGRES_INSTANCE = ['db-1', 'postgres'] as const;
 
-/** Without `maxmemory`, the server writes a value that is larger than its container. */
+/** Without its limits, the server writes a value that is larger than its container. */
 export async function killValkeyForMemory(world: EvidenceWorld): Promise<Figures> {
   await world.install(declareValkey(world.namespace));
-  const fill = `${VALKEY_CLI} config set maxmemory 0; ${VALKEY_CLI} setrange big ${(LIMIT_MEBIBYTES + 64) * 2 ** 20} x`;
+  const fill = `${VALKEY_CLI} config set maxmemory 0 proto-max-bulk-len 512mb; ${VALKEY_CLI} setrange big ${(LIMIT_MEBIBYTES + 64) * 2 ** 20} x`;
   await world.bash('sessions-server-0', 'server', fill);
   const { named } = await world.failsWith(
     [],
