@@ -28,7 +28,8 @@ function download(python: string): Promise<string> {
 }
 
 export async function installCassandra(): Promise<{ home: string; java: string; python: string }> {
-  const python = (await run(['python3', '-c', 'import sys; print(sys.executable)'])).out.trim();
+  // The Python of the image. The driver has no wheel for 3.15.
+  const python = join(await condaPrefix('cqlsh-python', ['python=3.13', 'pip']), 'bin/python3');
   const java = join(await condaPrefix('java-17', ['--no-deps', 'openjdk=17.0.18']), 'lib/jvm/bin/java');
   return { home: await download(python), java, python };
 }
