@@ -35,6 +35,8 @@ export function declareCounting(bootstrapServers: string, { delivery, commitsLat
       config: {
         'bootstrap.servers': bootstrapServers,
         'commit.interval.ms': commitsLate ? '600000' : '500',
+        // Otherwise timing decides whether the repartition topic still has the orders, which a remedy must skip too.
+        'repartition.purge.interval.ms': String(Number.MAX_SAFE_INTEGER),
         ...(isTransactional && { 'producer.transaction.timeout.ms': '900000' }),
       },
     }),

@@ -61,11 +61,12 @@ test('after its offsets have expired, it is refused until they are set to the ti
     return { records: ORDERS };
   }));
 
-test('control: without the check, it counts each order twice after its group is deleted', () =>
+test('control: without the check, it counts each order again after its group is deleted', () =>
   record('unchecked', async () => {
     await deleteGroup();
-    expect(await count()).toBe(2 * ORDERS);
-    return { records: 2 * ORDERS };
+    // It has each order in its store, and reads it again from the repartition topic and from the input.
+    expect(await count()).toBe(3 * ORDERS);
+    return { records: 3 * ORDERS };
   }));
 
 test('after its group is deleted, it is refused until its internal topics and its volume are deleted', () =>
