@@ -3,6 +3,7 @@ import { join } from 'path';
 import { withMart } from './experiments';
 import { run } from '../../../grant-histories/stage';
 import { pythonPackages } from '../../../harness/artifacts/python-packages';
+import { condaPrefix } from '../../../harness/local-servers';
 import { Figures } from '../../../harness/record';
 import { ProcessBackend } from '../access/processes';
 import { Program } from '../access/programs';
@@ -10,7 +11,11 @@ import { same, succeeded } from '../processes/provider';
 
 /** Later versions of dbt-core download a program from outside of PyPI. */
 export const DBT = ['dbt-core==1.11.17', 'dbt-postgres==1.11.0'];
-export const installDbt = () => pythonPackages('dbt', DBT);
+
+/** This version of dbt-core supports Python up to 3.13, and fails to load on 3.15. */
+export async function installDbt(): Promise<{ python: string; path: string }> {
+  return pythonPackages('dbt', DBT, join(await condaPrefix('dbt-python', ['python=3.13', 'pip']), 'bin/python3'));
+}
 
 const PROJECT = {
   'dbt_project.yml': '{ name: shop, profile: shop, flags: { send_anonymous_usage_stats: false } }',
