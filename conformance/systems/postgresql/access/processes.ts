@@ -157,7 +157,7 @@ class BuiltIn extends ProcessBackend implements DeclaredBackend {
   }
 
   private async storeVariables(): Promise<Variables> {
-    return { RCLONE: await rcloneProgram(), BACKUPS: this.store };
+    return { RCLONE: await rcloneProgram(), BACKUPS: this.store, KUBERNETES_CA: this.stage.pki.at('ca.crt') };
   }
 
   /** Returns the log of the start, which includes that of a restore. */
