@@ -104,7 +104,7 @@ export async function growToThree(kafka: Kafka): Promise<Figures> {
     IGNORE_PLACEMENT,
     ...reassignment(kafka),
     [
-      /^if the quorum is static, run (.*) \(.* replace (\S+) by (\S+)/,
+      /^if the quorum is static, run (.*), and replace (\S+) by (\S+)$/,
       async (command, former, setting) => {
         await kafka.tool(command);
         kafka.settings.delete(former);
