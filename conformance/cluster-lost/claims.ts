@@ -59,7 +59,7 @@ export const CLUSTER_LOST_CLAIMS: readonly Claim[] = [
     'kafka-streams-unready',
     DERIVED,
     [],
-    'after the loss its pods start before Kafka, so all are unready: no drain may evict one, but with `AlwaysAllow` drains evict all',
+    'its containers restart while Kafka is down, so all are unready: no drain may evict one, but with `AlwaysAllow` drains evict all',
   ),
   kafkaStreams(
     'kafka-streams',

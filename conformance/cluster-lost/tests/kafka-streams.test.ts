@@ -28,9 +28,13 @@ describe('Kafka Streams', () => {
 
   test('is not evicted as a whole while it waits for Kafka', () =>
     record('kafka-streams-unready', async () => {
-      await streams.loseClusterAndOneVolume(world);
+      await streams.restartWithoutKafka(world);
       return streams.evictUnready(world);
     }));
 
-  test('counts each order once after the loss', () => record('kafka-streams', () => streams.continueFromKafka(world)));
+  test('counts each order once after the loss', () =>
+    record('kafka-streams', async () => {
+      await streams.loseClusterAndOneVolume(world);
+      return streams.continueFromKafka(world);
+    }));
 });

@@ -39,13 +39,33 @@ export async function suspendAndResume(world: StreamsWorld): Promise<Figures> {
   return { resumed, restored, records };
 }
 
-/** Loses all objects and the volume of one pod, and applies the manifests again, except those of Kafka's pods. */
-export async function loseClusterAndOneVolume(world: StreamsWorld): Promise<void> {
-  await loseObjects(world.api, NAMESPACE, world.objects);
-  await loseClaim(world.api, NAMESPACE, `state-${PROCESSOR}-${WORKER}-1`);
-  const ofKafka = ({ kind, metadata }: KubeObject) =>
-    ['StatefulSet', 'Job'].includes(kind) && metadata.name.startsWith(`${CLUSTER}-`);
-  await world.api.applyAll(world.objects.filter((object) => !ofKafka(object) && object.kind !== 'Deployment'));
+const runsKafka = ({ kind, metadata }: KubeObject) =>
+  ['StatefulSet', 'Job'].includes(kind) && metadata.name.startsWith(`${CLUSTER}-`);
+
+/** Ends Kafka's pods, and kills the program. Its containers restart without the init container, which needs Kafka. */
+export async function restartWithoutKafka({ api, cluster, objects }: StreamsWorld): Promise<void> {
+  const allPods = { apiVersion: 'v1', kind: 'Pod', namespace: NAMESPACE };
+  const statefulSets = objects.filter((object) => runsKafka(object) && object.kind === 'StatefulSet');
+  const isMember = (pod: KubeObject) =>
+    statefulSets.some(({ metadata }) => pod.metadata.name.startsWith(`${metadata.name}-`));
+  for (const statefulSet of statefulSets) await api.delete(statefulSet, { propagationPolicy: 'Orphan' });
+  for (const pod of (await api.list(allPods)).filter(isMember)) {
+    await api.delete({ ...pod, apiVersion: 'v1', kind: 'Pod' }, { gracePeriodSeconds: 1 });
+  }
+  await api.until("Kafka's pods are gone", allPods, (pods) => !pods.some(isMember), PATIENCE_SECONDS);
+  for (const pod of await api.list(PODS)) cluster.killContainer(pod, WORKER);
+}
+
+/**
+ * Loses all objects and the volume of one pod, and applies the manifests again, except those of Kafka's pods. So the
+ * program's pods start first, and must wait in their init container.
+ */
+export async function loseClusterAndOneVolume({ api, objects }: StreamsWorld): Promise<void> {
+  await loseObjects(api, NAMESPACE, objects);
+  await loseClaim(api, NAMESPACE, `state-${PROCESSOR}-${WORKER}-1`);
+  await api.applyAll(objects.filter((object) => !runsKafka(object) && object.kind !== 'Deployment'));
+  const waits = ({ status }: KubeObject) => status.initContainerStatuses?.at(-1).state.running;
+  await api.until('both pods wait for Kafka', PODS, (pods) => pods.filter(waits).length === 2, PATIENCE_SECONDS);
 }
 
 /**
