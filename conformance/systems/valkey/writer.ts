@@ -19,7 +19,7 @@ export class Writer {
 
   /** `resolve` stands for DNS: after an error, it returns the present address. */
   public constructor(
-    private login: Login,
+    private readonly login: Login,
     public readonly key: string,
     private readonly resolve = async () => login.address,
   ) {
@@ -54,9 +54,10 @@ export class Writer {
 
   private async write(): Promise<void> {
     let connection: Connection | undefined;
+    let { address } = this.login;
     for (let member = 0; !this.stopped && Date.now() < this.began + MOST_SECONDS * 1000; member++) {
       try {
-        connection ??= await Connection.open(this.login, TIMEOUT_SECONDS);
+        connection ??= await Connection.open({ ...this.login, address }, TIMEOUT_SECONDS);
         await connection.send('SADD', this.key, String(member));
         this.acknowledged.set(String(member), Date.now());
         await sleep(5);
@@ -65,7 +66,7 @@ export class Writer {
         connection?.close();
         connection = undefined;
         await sleep(100);
-        this.login = { ...this.login, address: await this.resolve().catch(() => this.login.address) };
+        address = await this.resolve().catch(() => address);
       }
     }
     connection?.close();
