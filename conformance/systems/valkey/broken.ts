@@ -15,8 +15,8 @@ function edited(file: string, pattern: RegExp, replacement: string): Defect {
     });
 }
 
-/** A server starts as the primary whenever the Sentinels name it. */
-export const trustsSentinels = edited('server.sh', /may_be_primary \|\| return 1/, 'true');
+/** A server starts as the primary whenever the Sentinels name it, without asking its peers or the record of its data. */
+export const trustsSentinels = edited('server.sh', /may_be_primary \|\| return 1/, 'return 0');
 
 /** The Sentinels take no action during an experiment. */
 export const slowSentinels = edited('sentinel.conf', /(down-after-milliseconds primary) \d+/, '$1 600000');
