@@ -14,12 +14,16 @@ const workload =
     return copy;
   };
 
-/** Members are Ready as soon as they start, and stop without waiting. */
+/**
+ * Members are Ready as soon as they start, and stop without waiting. They don't see the record that the cluster had
+ * data: it is written once a broker is Ready, so here it could keep all new brokers waiting for each other.
+ */
 export const withoutReadinessProbe: Break = workload((spec) => {
   const [member] = spec.template.spec.containers;
   delete member.readinessProbe;
   delete member.lifecycle;
   delete spec.minReadySeconds;
+  member.volumeMounts = member.volumeMounts.filter(({ name }: { name: string }) => name !== 'cdk8s-data-initialized');
 });
 
 export const withoutBudget: Break = (object) => (object.kind === 'PodDisruptionBudget' ? undefined : object);

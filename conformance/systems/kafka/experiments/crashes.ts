@@ -74,12 +74,17 @@ export async function loseDisks(
   return { ...(await restartAll(cluster, world, back, ordinal, prepare)), elections };
 }
 
-/** The same after the other brokers have stopped first, so that the empty one is the last leader of all partitions. */
+/** Freezes the brokers until the controllers have fenced them. */
+async function fence(cluster: LocalCluster, world: KafkaWorld, brokers: readonly KubeObject[]): Promise<void> {
+  for (const pod of brokers) cluster.signalContainer(pod, world.containerOf(pod), 'SIGSTOP');
+  await sleep(2 * SESSION_TIMEOUT_SECONDS * 1000);
+}
+
+/** Like `loseDisks`, after the other brokers have stopped first, so that the empty one is the last leader of all partitions. */
 export async function loseLastLeader(cluster: LocalCluster, world: KafkaWorld, ordinal: number): Promise<Figures> {
   const figures = await loseDisks(cluster, world, ordinal, async () => {
     const others = (await world.members('broker')).filter((_, i) => i !== ordinal);
-    for (const pod of others) cluster.signalContainer(pod, world.containerOf(pod), 'SIGSTOP');
-    await sleep(2 * SESSION_TIMEOUT_SECONDS * 1000);
+    await fence(cluster, world, others);
   });
   expected(figures.elections === 1, 'the empty broker has started as the last leader');
   return figures;
@@ -87,10 +92,11 @@ export async function loseLastLeader(cluster: LocalCluster, world: KafkaWorld, o
 
 /**
  * Like `loseDisks`, without waiting for that broker, which may never become ready: data without other copies is lost, and its
- * partitions may have no leader.
+ * partitions may have no leader. It is fenced first, because as the last leader of other topics it would need a person.
  */
 export function loseOnlyDisks(cluster: LocalCluster, world: KafkaWorld, ordinal: number): Promise<Figures> {
-  return restartAll(cluster, world, (before) => world.othersReady(ordinal, before), ordinal);
+  const prepare = async () => fence(cluster, world, [await world.member('broker', ordinal)]);
+  return restartAll(cluster, world, (before) => world.othersReady(ordinal, before), ordinal, prepare);
 }
 
 /**
