@@ -132,7 +132,7 @@ export const CLUSTER_LOST_CLAIMS: readonly Claim[] = [
   ),
   ...[
     ['claim', 'on a claim'],
-    ['bucket', 'in a bucket'],
+    ['bucket', "in a bucket, and refuse it until the owner's record is deleted"],
   ].map(([place, described]) =>
     training(
       `training-${place}`,

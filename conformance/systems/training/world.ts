@@ -54,7 +54,7 @@ export class TrainingWorld {
   /** The folder of the run in the volume or the bucket. */
   private place?: string;
   /** The folder with the objects of the bucket. */
-  private bucket?: string;
+  public bucket?: string;
 
   /** `broken` changes the manifests, for negative controls. */
   constructor(
