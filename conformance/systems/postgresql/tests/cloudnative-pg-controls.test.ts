@@ -2,7 +2,7 @@
 import { Broken } from '../../../harness/guarantees/broken';
 import { mustFailWith } from '../../../harness/guarantees/must-fail';
 import { recorder } from '../../../harness/record';
-import { asynchronous, lateArchive, noQuorum, softPlacement } from '../cloudnative-pg/broken';
+import { asynchronous, lateArchive, noQuorum, softPlacement, TwoInstancesWorld } from '../cloudnative-pg/broken';
 import { ASYNCHRONOUS, CROWDED } from '../cloudnative-pg/declaration';
 import { firstBackup, recoveryPoint } from '../cloudnative-pg/experiments/backups';
 import { inThreeZones, loseNode, readPromoted } from '../cloudnative-pg/experiments/failures';
@@ -55,7 +55,7 @@ describe('with soft placement, while one node is full', () => {
 
 describe('with the defaults for replication and for the archive', () => {
   beforeAll(async () => {
-    world = new CloudNativePgWorld(fixture.cluster, ASYNCHRONOUS);
+    world = new TwoInstancesWorld(fixture.cluster, ASYNCHRONOUS);
     await avoiding(fixture.cluster.api, [await fixture.operator.gather()], () =>
       world.install(asynchronous, lateArchive),
     );

@@ -61,7 +61,9 @@ export class Site extends CloudNativePgWorld {
 
   /** Waits for the setup Job of the manifests that were applied last. */
   public async isSetUp(): Promise<void> {
-    const { name } = this.applied.find(({ kind }) => kind === 'Job')!.metadata;
+    const { name } = this.applied.find(
+      ({ kind, metadata }) => kind === 'Job' && metadata.name.startsWith(`${CLUSTER}-setup-`),
+    )!.metadata;
     await this.api.until(
       `${this.namespace}: ${name} is complete`,
       this.of('Job', 'batch/v1'),
