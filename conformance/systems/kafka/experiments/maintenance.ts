@@ -3,7 +3,7 @@ import { Figures, underLoad } from './experiment';
 import { Broken } from '../../../harness/guarantees/broken';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { isReady } from '../../../harness/kubernetes/status';
-import { partitions } from '../assignment';
+import { Partition, partitions } from '../assignment';
 import { CLUSTER } from '../declaration';
 import { Component, CONNECTED, KafkaWorld, PATIENCE_SECONDS } from '../world';
 
@@ -59,11 +59,12 @@ export async function rollWhileBehind(world: KafkaWorld): Promise<Figures> {
     const uids = before.map((b) => b.metadata.uid);
     const same = (pods: KubeObject[]) =>
       pods.filter((p) => uids.includes(p.metadata.uid) && !p.metadata.deletionTimestamp).length;
+    const assigned = await partitions(world);
     let behind: number | undefined;
     await throttle(world, true);
     try {
       await world.restart('broker');
-      await world.api.until(
+      const brokers = await world.api.until(
         `${world.namespace}: the first broker runs again`,
         world.pods('broker'),
         (pods) =>
@@ -84,7 +85,8 @@ export async function rollWhileBehind(world: KafkaWorld): Promise<Figures> {
           () => false,
         ); // false is the expected result
       if (goes) {
-        behind = (await partitions(world)).filter((p) => p.inSync.length < p.replicas.length).length;
+        const restarted = brokers.find((broker) => !uids.includes(broker.metadata.uid))!;
+        behind = (await lackingACopy(world, restarted, assigned)).length;
       }
     } finally {
       await throttle(world, false);
@@ -99,6 +101,20 @@ export async function rollWhileBehind(world: KafkaWorld): Promise<Figures> {
       throw new Broken(`behind: another broker went while ${behind} partitions lacked a copy`);
     }
   });
+}
+
+/**
+ * Returns the partitions that lack a copy now. A broker that is still starting has no copy in sync. Its log shows that
+ * immediately, whereas Kafka may answer only after all brokers have restarted.
+ */
+async function lackingACopy(world: KafkaWorld, restarted: KubeObject, assigned: Partition[]): Promise<Partition[]> {
+  const { name } = restarted.metadata;
+  const log = await world.api.logs(world.namespace, name, world.containerOf(restarted));
+  if (log.includes('Kafka Server started')) {
+    return (await partitions(world)).filter((p) => p.inSync.length < p.replicas.length);
+  }
+  const id = Number(name.split('-').at(-1));
+  return assigned.filter((p) => p.replicas.includes(id));
 }
 
 /**
