@@ -60,3 +60,18 @@ export function ignoringEvictions(objects: KubeObject[]): KubeObject[] {
     ({ spec }) => (spec.podFailurePolicy.rules.find((rule: object) => 'onPodConditions' in rule).action = 'Ignore'),
   );
 }
+
+/** Each mount of a claim has its own volume. Before Kubernetes 1.35 such a pod never starts. */
+export function withVolumeForEachMount(objects: KubeObject[]): KubeObject[] {
+  return changed(objects, 'Job', ({ spec }) => {
+    const { volumes, containers } = spec.template.spec;
+    const mounts: { name: string }[] = containers[0].volumeMounts;
+    for (const volume of volumes.filter((each: object) => 'persistentVolumeClaim' in each)) {
+      const [, ...others] = mounts.filter(({ name }) => name === volume.name);
+      for (const [at, mount] of others.entries()) {
+        mount.name = `${volume.name}-${at}`;
+        volumes.push({ ...volume, name: mount.name });
+      }
+    }
+  });
+}

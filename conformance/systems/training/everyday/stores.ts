@@ -10,7 +10,7 @@ import { JAX_IMAGE } from '../../../images/jax/recipe';
 import { AT } from '../../../images/trainers';
 import { JOB, TrainingDeclaration } from '../declared';
 import { TrainingWorld } from '../world';
-import { Checkpoints, Jax, Platform, SharedVolume, TrainingJob } from 'cdk8s-data';
+import { Checkpoints, Jax, SharedVolume, TrainingJob } from 'cdk8s-data';
 
 const TEAM = SharedVolume.existing(`${JOB}-checkpoints`);
 /** Fails unless the cache is writable, and the data shows the same claim read-only. */
@@ -24,13 +24,6 @@ export const ONE_CLAIM: TrainingDeclaration = {
   command: ['sh', '-c', `${CHECK_MOUNTS} && exec python3 ${AT}/train.py`],
   environment: { STEP_SECONDS: '0' },
   props: { cache: TEAM, data: [{ name: 'images', store: TEAM }] },
-};
-
-/** A negative control: the manifests for a newer kubelet than that of the suite, with a volume for each mount. */
-export const VOLUME_FOR_EACH_MOUNT: TrainingDeclaration = {
-  ...ONE_CLAIM,
-  namespace: 'repeated-claim',
-  props: { ...ONE_CLAIM.props, platform: Platform.onPrem({ kubernetesVersion: '1.35' }) },
 };
 
 /** Longer than the two minutes for which the kubelet waits for the volumes of a pod. */

@@ -15,6 +15,7 @@ import {
   withoutProbe,
   withSharedFolder,
   withSharedLimit,
+  withVolumeForEachMount,
 } from '../everyday/broken';
 import {
   evictable,
@@ -32,7 +33,7 @@ import { AT_DEFAULT_PATH, AT_FSX, trainFromEntryPoint } from '../everyday/entry-
 import { follow, followFailure, placeTogether, progress, reclaim, repeat, sweep } from '../everyday/experiments';
 import { Jobs } from '../everyday/jobs';
 import { onlyLimiting, onSlice, reserveScratch, reserving, takePools } from '../everyday/placement';
-import { ONE_CLAIM, passOutputOn, steps, trainOnOneClaim, VOLUME_FOR_EACH_MOUNT } from '../everyday/stores';
+import { ONE_CLAIM, passOutputOn, steps, trainOnOneClaim } from '../everyday/stores';
 import { evictTwice, hang, neverProgress, overrun } from '../everyday/waste';
 import { interrupt } from '../experiments';
 import { TrainingWorld } from '../world';
@@ -97,7 +98,7 @@ test('limits end trainers that hang and jobs that are evicted too often; without
 });
 
 test('one claim holds checkpoints, data, cache and output; with a volume for each mount, the pod never starts', async () => {
-  const repeated = world(VOLUME_FOR_EACH_MOUNT);
+  const repeated = world({ ...ONE_CLAIM, namespace: 'repeated-claim' }, withVolumeForEachMount);
   await Promise.all([
     record('one-claim', () => trainOnOneClaim(world(ONE_CLAIM))),
     mustFail('repeated-claim', /the job trains; \S+ Pending/, () => trainOnOneClaim(repeated)),
