@@ -59,6 +59,7 @@ export async function rollWhileBehind(world: KafkaWorld): Promise<Figures> {
     const uids = before.map((b) => b.metadata.uid);
     const same = (pods: KubeObject[]) =>
       pods.filter((p) => uids.includes(p.metadata.uid) && !p.metadata.deletionTimestamp).length;
+    const runsAgain = (p: KubeObject) => !uids.includes(p.metadata.uid) && p.status?.containerStatuses?.[0]?.started;
     const assigned = await partitions(world);
     let behind: number | undefined;
     await throttle(world, true);
@@ -67,10 +68,7 @@ export async function rollWhileBehind(world: KafkaWorld): Promise<Figures> {
       const brokers = await world.api.until(
         `${world.namespace}: the first broker runs again`,
         world.pods('broker'),
-        (pods) =>
-          pods.length === before.length &&
-          same(pods) === before.length - 1 &&
-          pods.every((p) => p.status?.containerStatuses?.[0]?.started),
+        (pods) => pods.some(runsAgain),
         PATIENCE_SECONDS,
       );
       const goes = await world.api
@@ -85,8 +83,7 @@ export async function rollWhileBehind(world: KafkaWorld): Promise<Figures> {
           () => false,
         ); // false is the expected result
       if (goes) {
-        const restarted = brokers.find((broker) => !uids.includes(broker.metadata.uid))!;
-        behind = (await lackingACopy(world, restarted, assigned)).length;
+        behind = (await lackingACopy(world, brokers.find(runsAgain)!, assigned)).length;
       }
     } finally {
       await throttle(world, false);
