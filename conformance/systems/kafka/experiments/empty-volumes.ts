@@ -10,6 +10,7 @@ import { poll } from '../../../harness/poll';
 import { Figures } from '../../../harness/record';
 import { CLUSTER } from '../declaration';
 import { electUncleanly } from '../runbook';
+import { hasStarted, serverLog } from '../server-log';
 import { KafkaWorld, PATIENCE_SECONDS } from '../world';
 
 /** Longer than members with empty volumes need to become Ready if nothing stops them. */
@@ -46,15 +47,12 @@ export function permitEmptyStart(cluster: LocalCluster, namespace: string): Prom
  * chooses that order.
  */
 export async function replaceLastLeader(cluster: LocalCluster, world: KafkaWorld, ordinal: number): Promise<boolean> {
-  const logOf = async (broker: number) => {
-    const pod = await world.member('broker', broker);
-    return world.api.logs(world.namespace, pod.metadata.name, world.containerOf(pod));
-  };
-  const hasStarted = async (broker: number) => (await logOf(broker)).includes('Kafka Server started');
-  const isWaiting = async () => (await logOf(ordinal)).includes('was the last leader');
+  const isUp = async (broker: number) => hasStarted(world, await world.member('broker', broker));
+  const isWaiting = async () =>
+    (await serverLog(world, await world.member('broker', ordinal))).includes('was the last leader');
   const others = [0, 1, 2].filter((broker) => broker !== ordinal);
   const isDecided = async () =>
-    (await Promise.all(others.map(hasStarted))).every(Boolean) && ((await isWaiting()) || hasStarted(ordinal));
+    (await Promise.all(others.map(isUp))).every(Boolean) && ((await isWaiting()) || isUp(ordinal));
   await poll('the empty broker starts or waits', isDecided, { seconds: PATIENCE_SECONDS, pauseMs: 2000 });
   if (!(await isWaiting())) return false;
   const { out } = await status(cluster, '-n', world.namespace);

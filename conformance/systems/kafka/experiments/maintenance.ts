@@ -3,8 +3,9 @@ import { Figures, underLoad } from './experiment';
 import { Broken } from '../../../harness/guarantees/broken';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { isReady } from '../../../harness/kubernetes/status';
-import { Partition, partitions } from '../assignment';
+import { partitions } from '../assignment';
 import { CLUSTER } from '../declaration';
+import { hasStarted } from '../server-log';
 import { Component, CONNECTED, KafkaWorld, PATIENCE_SECONDS } from '../world';
 
 /**
@@ -60,8 +61,7 @@ export async function rollWhileBehind(world: KafkaWorld): Promise<Figures> {
     const same = (pods: KubeObject[]) =>
       pods.filter((p) => uids.includes(p.metadata.uid) && !p.metadata.deletionTimestamp).length;
     const runsAgain = (p: KubeObject) => !uids.includes(p.metadata.uid) && p.status?.containerStatuses?.[0]?.started;
-    const assigned = await partitions(world);
-    let behind: number | undefined;
+    let lag: string | undefined;
     await throttle(world, true);
     try {
       await world.restart('broker');
@@ -83,7 +83,7 @@ export async function rollWhileBehind(world: KafkaWorld): Promise<Figures> {
           () => false,
         ); // false is the expected result
       if (goes) {
-        behind = (await lackingACopy(world, brokers.find(runsAgain)!, assigned)).length;
+        lag = await describeLag(world, brokers.find(runsAgain)!);
       }
     } finally {
       await throttle(world, false);
@@ -94,24 +94,20 @@ export async function rollWhileBehind(world: KafkaWorld): Promise<Figures> {
       (pods) => same(pods) === 0 && pods.filter(isReady).length === before.length,
       PATIENCE_SECONDS,
     );
-    if (behind !== undefined) {
-      throw new Broken(`behind: another broker went while ${behind} partitions lacked a copy`);
+    if (lag !== undefined) {
+      throw new Broken(`behind: another broker went while ${lag}`);
     }
   });
 }
 
 /**
- * Returns the partitions that lack a copy now. A broker that is still starting has no copy in sync. Its log shows that
- * immediately, whereas Kafka may answer only after all brokers have restarted.
+ * Says how far a restarted broker is from being in sync. Its log shows immediately that it is still starting, whereas
+ * Kafka may answer only after all brokers have restarted.
  */
-async function lackingACopy(world: KafkaWorld, restarted: KubeObject, assigned: Partition[]): Promise<Partition[]> {
-  const { name } = restarted.metadata;
-  const log = await world.api.logs(world.namespace, name, world.containerOf(restarted));
-  if (log.includes('Kafka Server started')) {
-    return (await partitions(world)).filter((p) => p.inSync.length < p.replicas.length);
-  }
-  const id = Number(name.split('-').at(-1));
-  return assigned.filter((p) => p.replicas.includes(id));
+async function describeLag(world: KafkaWorld, restarted: KubeObject): Promise<string> {
+  if (!(await hasStarted(world, restarted))) return 'the first was still starting';
+  const lacking = (await partitions(world)).filter((p) => p.inSync.length < p.replicas.length);
+  return `${lacking.length} partitions lacked a copy`;
 }
 
 /**

@@ -43,7 +43,8 @@ test('brokers without readiness probe, preStop hook and disruption budget do not
   world = new KafkaWorld(cluster.api, { ...THREE, namespace: 'careless' }, all(withoutReadinessProbe, withoutBudget));
   await install(world);
   await world.jobDone();
-  await mustFail('no-gate', /^behind: another broker went while [1-9]/, () => rollWhileBehind(world!));
+  const tooEarly = /^behind: another broker went while (the first was still starting|[1-9])/;
+  await mustFail('no-gate', tooEarly, () => rollWhileBehind(world!));
   await world.allReady();
   await mustFail('no-budget', /evictions granted: 2, refused: 0/, () => evictTwo(world!, 'broker'));
 });
