@@ -32,6 +32,14 @@ const asynchronous: Defect = (objects) =>
     return changed;
   });
 
+/** The Role names only the passwords of current users, which would also stop an older Job. */
+const readsAllSecrets: Defect = (objects) =>
+  objects.map((object) =>
+    object.kind === 'Role' && object.metadata.name === 'shop-setup'
+      ? { ...object, rules: [...object.rules, { apiGroups: [''], resources: ['secrets'], verbs: ['get'] }] }
+      : object,
+  );
+
 export const DEFECTS: readonly Defect[] = [
   asynchronous,
   // the server accepts plaintext
@@ -44,6 +52,7 @@ export const DEFECTS: readonly Defect[] = [
   replaced('report:orders_reader', 'report:orders_owner'),
   // an older Job does not stop
   replaced('if [[ $api_answer != *"\\"$CURRENT_TASK\\""* ]]; then', 'if false; then'),
+  readsAllSecrets,
   // old backups are deleted even if they have other data
   replaced('${name#*-} != "${newest#*-}" || ', '', 'shop-backup'),
   // an empty volume is initialized

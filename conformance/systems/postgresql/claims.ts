@@ -231,7 +231,7 @@ export const POSTGRESQL_CLAIMS: readonly Claim[] = [
     'older-job',
     GRANTS,
     [],
-    'control: without its check for a newer Job, an older setup Job brings a removed user back',
+    'control: without its check for a newer Job, an older setup Job that may read all passwords brings a removed user back',
   ),
   control(
     'no-reload',
