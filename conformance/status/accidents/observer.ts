@@ -6,8 +6,12 @@ import { Writes } from '../../gray-failures/target';
 import { Broken, expected } from '../../harness/guarantees/broken';
 import { poll } from '../../harness/poll';
 
-/** A client fails if it gets no acknowledgement for this time. */
-const CLIENT_SPAN_SECONDS = 5;
+/**
+ * A client fails if it gets no acknowledgement for this time. It must be less than the system's shortest outage, in
+ * which `status` rightly says down: Valkey replaces a primary that is cut off with a pause of about 3 s.
+ */
+const clientSpanSeconds = (noticeSeconds: number) => Math.min(5, noticeSeconds / 5);
+
 /** The pause between two calls of the command. */
 export const MIN_PAUSE_SECONDS = 4;
 
@@ -71,7 +75,7 @@ export class Observer {
   private async watchClient(writes: Writes): Promise<void> {
     while (!this.isStopped) {
       const from = this.client.at(-1)!.to;
-      const hasWritten = await writes.goesOn(CLIENT_SPAN_SECONDS, 1).then(
+      const hasWritten = await writes.goesOn(clientSpanSeconds(this.noticeSeconds), 1).then(
         () => true,
         () => false,
       );
