@@ -1,5 +1,5 @@
 // Clusters that were installed from the manifests of the release 622ad5b are updated by one apply.
-import { CACHE, CLIENT, STORE, ValkeyDeclaration } from './declaration';
+import { CACHE, CLIENT, declare, STORE, ValkeyDeclaration } from './declaration';
 import { withoutLoss } from './judge';
 import { install, useGrant } from './maintenance';
 import { PATIENCE_SECONDS, ValkeyWorld } from './world';
@@ -37,10 +37,11 @@ export async function takeOver(cluster: LocalCluster, declaration: ValkeyDeclara
 
     // without the clients that have no timeout, because the proxies of the release still run during the first restarts
     const figures = await withoutLoss(world, () => world.apply());
+    const declared = [...releasedCluster(declaration), ...declare(declaration)].filter(({ kind }) => kind === 'Job');
     await api.until(
       'the Jobs of both releases have succeeded',
       { apiVersion: 'batch/v1', kind: 'Job', namespace },
-      (jobs) => jobs.length === 2 && jobs.every(({ status }) => status.succeeded === 1),
+      (jobs) => jobs.length === declared.length && jobs.every(({ status }) => status.succeeded === 1),
       PATIENCE_SECONDS,
     );
     expected(
