@@ -112,16 +112,18 @@ async function describeLag(world: KafkaWorld, restarted: KubeObject): Promise<st
 
 /**
  * Throttles replication of the witness's topic to brokers that are not in sync. Brokers in sync are never throttled.
+ * The throttle is the leaders': the other follower has always used up their quota. A follower's own quota is free after
+ * its restart, so it would catch up with its first fetch.
  */
 async function throttle(world: KafkaWorld, on: boolean): Promise<void> {
   const change = (entity: string, key: string, value: string) =>
     `kafka_tool 60 kafka-configs.sh ${CONNECTED} --alter ${entity} ${on ? `--add-config '${key}=${value}'` : `--delete-config ${key}`}`;
   const brokers = (await world.members('broker')).map((_, id) =>
-    change(`--entity-type brokers --entity-name ${id}`, 'follower.replication.throttled.rate', '1'),
+    change(`--entity-type brokers --entity-name ${id}`, 'leader.replication.throttled.rate', '1'),
   );
   const topic = change(
     `--entity-type topics --entity-name ${world.topic}`,
-    'follower.replication.throttled.replicas',
+    'leader.replication.throttled.replicas',
     '*',
   );
   await world.insist([topic, ...brokers].join(' && '));
