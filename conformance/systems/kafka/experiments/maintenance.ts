@@ -112,8 +112,7 @@ async function describeLag(world: KafkaWorld, restarted: KubeObject): Promise<st
 
 /**
  * Throttles replication of the witness's topic to brokers that are not in sync. Brokers in sync are never throttled.
- * The throttle is the leaders': the other follower has always used up their quota. A follower's own quota is free after
- * its restart, so it would catch up with its first fetch.
+ * The leaders throttle, because a broker catches up after a short restart despite the followers' throttle.
  */
 async function throttle(world: KafkaWorld, on: boolean): Promise<void> {
   const change = (entity: string, key: string, value: string) =>

@@ -6,6 +6,7 @@ import { Broken } from '../../../harness/guarantees/broken';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { condition, containerId, isReady } from '../../../harness/kubernetes/status';
 import { CLUSTER, KafkaDeclaration } from '../declaration';
+import { serverLog } from '../server-log';
 import { Component, CONNECTED, KafkaWorld, PATIENCE_SECONDS } from '../world';
 
 const MAINTAINED = { copiesSuffice: true, gapBelow: REQUEST_TIMEOUT_SECONDS };
@@ -19,9 +20,7 @@ export async function installOld(world: KafkaWorld): Promise<{ ready: number; re
   await world.apply();
   await world.readyOf('broker', world.count('broker'));
   const controllers = await world.members('controller');
-  const logs = await Promise.all(
-    controllers.map((p) => world.api.logs(world.namespace, p.metadata.name, 'controller')),
-  );
+  const logs = await Promise.all(controllers.map((pod) => serverLog(world, pod)));
   const stuck = controllers.filter(
     (_, i) =>
       /channel manager timed out before sending the request/.test(logs[i]) &&
